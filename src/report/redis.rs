@@ -35,6 +35,8 @@ mod prefixes;
 mod slots;
 mod tagging;
 mod tags;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+mod unlisted;
 
 pub use command::{CommandReport, CommandRow, MAX_COMMANDS, MAX_WORDS, Word};
 pub use difference::DifferenceRow;

@@ -53,6 +53,16 @@ impl Report {
         selected.filter(|id| (*id as usize) < table.len()).and_then(of_row).or_else(|| of_row(self.telling_key()?))
     }
 
+    /// The steps of the command's first key, and of the first in another slot or else the second. The rows are the commands' keys.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn why_of_first_keys(&self, scenario: &Scenario) -> Option<Why> {
+        let (first, others) = self.redis.command.keys.split_first()?;
+        let second = others.iter().find(|key| key.slot != first.slot).or(others.first());
+        let rows = [Some(first), second].map(|key| self.redis.rows.iter().find(|row| row.keys.first() == key));
+        let names = rows.into_iter().filter_map(|row| scenario.rows.cell(row?.id as usize, KEY_COLUMN_A));
+        Some(Why { id: None, paths: Paths::Slots(names.map(|name| trace::slot::of_name(name, &self.redis)).collect()) })
+    }
+
     /// The heaviest listed key that shows the open panel's problem, or else the heaviest.
     fn telling_key(&self) -> Option<u32> {
         let rows = &self.keys.rows;

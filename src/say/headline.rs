@@ -202,7 +202,7 @@ pub(super) fn with_pin(voice: &Voice, sentence: Sentence, describe: impl FnOnce(
     // A resize has its own list of keys, with their partitions before and after it.
     let listed_keys = resize.as_ref().map_or(keys, |resize| &resize.before_and_after().keys);
     let pinned = listed_keys.rows.iter().find(|row| Some(row.id) == settings.pin);
-    match pinned.and_then(describe) {
+    match pinned.and_then(describe).filter(|explanation| *explanation != sentence.lead) {
         Some(explanation) => Sentence { rest: explanation, ..sentence },
         None => sentence,
     }

@@ -77,7 +77,7 @@ impl Scenario {
         lacks_keys.then(|| self.keys_of(commands))
     }
 
-    fn keys_of(&self, commands: &[u8]) -> Table {
+    pub(crate) fn keys_of(&self, commands: &[u8]) -> Table {
         let mut keys = Table::new([""]);
         for words in lookup::commands(commands).into_iter().take(lookup::MAX_COMMANDS).filter_map(|line| line.words) {
             for key in lookup::positions(self.redis.server, &words).into_iter().filter_map(|at| words.get(at as usize))

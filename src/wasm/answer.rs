@@ -23,7 +23,10 @@ impl View {
 
     /// The why strip for the line that is being typed, or else for the key with this id; `undefined` if the panel has none.
     pub fn why(&self, language: &Language, draft: &str, key: Option<u32>) -> Result<Option<Ts<SaidWhy>>, JsError> {
-        let why = self.report.has_why().then(|| self.report.why(&self.scenario, draft.as_bytes(), key));
+        let why = self.report.has_why().then(|| match self.command.as_ref().filter(|_| draft.is_empty()) {
+            Some(command) => command.report.why_of_first_keys(&command.scenario),
+            None => self.report.why(&self.scenario, draft.as_bytes(), key),
+        });
         why.map(|why| SaidWhy::of(&self.voice(language), why).into_ts().map_err(JsError::from)).transpose()
     }
 }

@@ -83,8 +83,9 @@ impl View {
     /// There is no transition if only one of the two views has a partition count change.
     #[wasm_bindgen(js_name = setBefore)]
     pub fn set_before(&mut self, before: &Self) {
-        let alike = before.report.change.is_some() == self.report.change.is_some();
-        self.before = alike.then(|| Rc::clone(&before.report));
+        let alike = before.report.change.is_some() == self.report.change.is_some()
+            && before.charts_command() == self.charts_command();
+        self.before = alike.then(|| Rc::clone(&before.charted().report));
     }
 
     /// Makes the charts of a fix's preview relative to this view: they share their scales, a resize starts from today's count, and a salt
@@ -154,14 +155,17 @@ impl View {
         let (hits, has_ghosts) = chart::draw_with(chart, &mut backend, report, &look, &extras)
             .map_err(|_| JsError::new("the canvas refused"))?;
         self.hits.retain(|(drawn, _)| *drawn != chart);
-        self.hits.push((chart, hits));
+        // Marks refer to the key list, which lacks a command's keys.
+        if !self.charts_command() {
+            self.hits.push((chart, hits));
+        }
         Ok(has_ghosts)
     }
 
     /// The number of key families that have a row in the slot chart.
     #[wasm_bindgen(js_name = familyRows)]
     pub fn family_rows(&self) -> usize {
-        self.report.charted_families().len()
+        self.charted().report.charted_families().len()
     }
 
     /// The id of the mark at a position in a rendered chart, in CSS pixels; `undefined` if there is none.
@@ -190,7 +194,7 @@ impl View {
 impl View {
     /// The report that a chart shows, and how it is drawn.
     pub(super) fn look(&self, chart: Drawing, options: &DrawOptions) -> (&Report, Look) {
-        let pick = |id: &Option<String>| id.as_deref().and_then(Pick::from_id);
+        let pick = |id: &Option<String>| id.as_deref().and_then(Pick::from_id).filter(|_| !self.charts_command());
         // The concealed chart depends on the open panel, and shows nothing of the previous view.
         let is_concealed = chart == Drawing::Concealed;
         let before = self.before.clone().filter(|_| options.gone >= 0.0 && !is_concealed);
@@ -205,7 +209,7 @@ impl View {
             focus: pick(&options.focus),
             before: before.map(|report| Before { report, gone: options.gone }),
         };
-        (if is_concealed { &self.report } else { self.report.shown() }, look)
+        (if is_concealed { &self.report } else { self.charted().report.shown() }, look)
     }
 
     fn hits(&self, chart: &str) -> Result<Option<&Hits>, JsError> {

@@ -7,8 +7,21 @@ use wasm_bindgen::prelude::*;
 use super::View;
 use crate::{
     builder::records,
-    scenario::{Scenario, TopicId, link},
+    scenario::{Given, Scenario, Table, TopicId, link},
 };
+
+/// Two key lists, each typed lines or an encoded table of one column, as one encoded table. The column keeps the first list's name.
+#[wasm_bindgen(js_name = joinKeys)]
+pub fn join_keys(first: &[u8], second: &[u8]) -> Vec<u8> {
+    let tables: Vec<_> =
+        [first, second].into_iter().filter_map(|bytes| Some(Given::from_bytes(bytes).rows?.0)).collect();
+    let name = tables.first().and_then(|table| table.columns().first());
+    let mut joined = Table::new([name.map_or("", String::as_str)]);
+    for (key, weight) in tables.iter().flat_map(|table| table.rows()) {
+        joined.push([key], weight);
+    }
+    joined.distinct().to_bytes()
+}
 
 #[wasm_bindgen]
 impl View {

@@ -12,6 +12,7 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
 use crate::{
+    redis::command::{self, Found},
     report::label,
     scenario::{
         TopicId, Weight,
@@ -25,11 +26,16 @@ use crate::{
 /// What a typed line is.
 #[derive(Default, Serialize, Tsify)]
 #[tsify(missing_as_null)]
+#[serde(rename_all = "camelCase")]
 pub struct ParsedLine {
     #[tsify(type = "'key' | 'pattern' | 'invalid'")]
     kind: &'static str,
     /// The line without its share.
     name: String,
+    /// The key without its quotes and weight; `None` for the null key, and for what is no key.
+    key: Option<String>,
+    /// Whether the line is also a Redis command with valid arguments.
+    is_command: bool,
     /// In percent.
     share: Option<f64>,
     /// A pattern for many keys like this one.
@@ -112,6 +118,14 @@ fn as_bytes<S: serde::Serializer>(bytes: &Option<Vec<u8>>, serializer: S) -> Res
     }
 }
 
+/// A name in mixed case, as in `Time Warner`, is taken for a word.
+fn is_command(line: &str) -> bool {
+    let words: Vec<_> = line.split_ascii_whitespace().map(Vec::from).collect();
+    let [name, _, ..] = &words[..] else { return false };
+    let is_mixed_case = name.iter().any(u8::is_ascii_uppercase) && name.iter().any(u8::is_ascii_lowercase);
+    !is_mixed_case && matches!(command::find(&words), Found::Command(command) if command.takes(words.len()))
+}
+
 fn percentage(value: f64) -> Result<Weight, &'static str> {
     (0.0..=100.0)
         .contains(&value)
@@ -126,12 +140,19 @@ impl Language {
     pub fn parse_line(&self, line: &str) -> Result<Ts<ParsedLine>, JsError> {
         let parsed = match Line::parse(line) {
             Ok(Line { name, text, percent }) => {
-                let (kind, pattern) = match name {
-                    Name::Key(key) => ("key", key.and_then(|key| pattern_like(&key)).map(|like| like.to_string())),
+                let (kind, key) = match name {
+                    Name::Key(key) => ("key", key),
                     Name::Pattern(_) => ("pattern", None),
                 };
-                let share = percent.map(|percent| percent.thousandths() as f64 / 1000.0);
-                ParsedLine { kind, name: text.into(), share, like: pattern, issue: String::new() }
+                ParsedLine {
+                    kind,
+                    name: text.into(),
+                    is_command: is_command(line),
+                    share: percent.map(|percent| percent.thousandths() as f64 / 1000.0),
+                    like: key.as_deref().and_then(pattern_like).map(|like| like.to_string()),
+                    key: key.map(|key| String::from_utf8_lossy(&key).into()),
+                    issue: String::new(),
+                }
             }
             Err(code) => ParsedLine {
                 kind: "invalid",

@@ -1,6 +1,6 @@
 //! Reads links and evaluates them, in slices if they are large.
 
-use alloc::{rc::Rc, string::String, sync::Arc, vec::Vec};
+use alloc::{boxed::Box, rc::Rc, string::String, sync::Arc, vec::Vec};
 
 use wasm_bindgen::prelude::*;
 
@@ -27,6 +27,9 @@ pub struct Session {
     /// Whether Lag is modelled with assumed rates where the link has none.
     #[wasm_bindgen(js_name = assumesRates)]
     pub assumes_rates: bool,
+    /// Whether the slot chart shows the keys of a command that are not in the list.
+    #[wasm_bindgen(js_name = chartsCommands)]
+    pub charts_commands: bool,
 }
 
 /// A link whose evaluation `prepare` has begun.
@@ -108,7 +111,11 @@ impl Session {
 
     fn view(&mut self, scenario: Rc<Scenario>, report: Report, request: Request) -> View {
         self.before = Some(Rc::clone(&scenario));
-        View::new(scenario, report, request)
+        let command = self.charts_commands.then(|| report.unlisted_command(&scenario)).flatten().map(|alone| {
+            let report = report::report_listing(&alone, Vec::new(), request.listed);
+            Box::new(View::new(Rc::new(alone), report, Request::default()))
+        });
+        View { command, ..View::new(scenario, report, request) }
     }
 
     /// Takes the attempt at this link, or starts one.

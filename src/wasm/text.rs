@@ -20,18 +20,21 @@ use crate::{
 impl View {
     /// All localized text of the open panel, except its tables.
     pub fn say(&self, language: &Language) -> Result<Ts<Said>, JsError> {
-        self.voice(language).all().into_ts().map_err(JsError::from)
+        self.said(&self.voice(language), language)
     }
 
     /// Like `say`, for the full page, where the user can select a partition. It omits `assumedLine`.
     #[wasm_bindgen(js_name = sayInPage)]
     pub fn say_in_page(&self, language: &Language, client_ids: Option<String>) -> Result<Ts<Said>, JsError> {
-        self.voice(language)
-            .with_client_ids(&client_ids.unwrap_or_default())
-            .in_page()
-            .all()
-            .into_ts()
-            .map_err(JsError::from)
+        self.said(&self.voice(language).with_client_ids(&client_ids.unwrap_or_default()).in_page(), language)
+    }
+
+    fn said(&self, voice: &Voice, language: &Language) -> Result<Ts<Said>, JsError> {
+        let mut said = voice.all();
+        if let Some(command) = &self.command {
+            Said { charts: said.charts, legend: said.legend, .. } = command.voice(language).all();
+        }
+        said.into_ts().map_err(JsError::from)
     }
 
     /// The headline of the panel with this id, with its counts, as plain text.

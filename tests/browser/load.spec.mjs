@@ -110,7 +110,7 @@ test("columns of a file are offered as keys, and what could not be read is named
   await expect(said(page)).toHaveText("CSV with semicolons: key order, each row counts once, 40 rows, 2 rows rejected");
   await expect(notes(page)).toHaveText([/1 row rejected: it has too few fields\. Line 42\./, /1 row rejected: unclosed quote\. Line 43\./]);
   await page.getByRole("radio", { name: /^region/ }).check();
-  await expect(sentence(page)).toContainText("Keying by region puts 75%");
+  await expect(sentence(page)).toContainText("Keyed by region, hot key: jakarta has 75%");
   // As weights the prices have a decimal comma, which is said and not hidden.
   await page.getByRole("button", { name: "orders.csv" }).click();
   await page.getByLabel("Role of price").selectOption("Weight");

@@ -219,9 +219,12 @@ test(
     await open(page, '', false);
     await act(page, 'new').click();
     await page.keyboard.type('1');
-    await charts(page);
+    await expect(page.locator('.main-chart canvas')).toBeVisible();
     for (const text of ['001', '1002', 'maple, birch, cedar']) await add(page, text);
+    await act(page, 'add-topic').click();
     await expect(field(page, 'a')).toHaveValue('6');
+    await expect(field(page, 'b')).toHaveValue('8');
+    await charts(page);
     await expect(page.getByRole('checkbox', { name: 'Joined by key' })).toBeChecked();
     await expect(page.locator('[part="notice"]')).toBeHidden();
     await page.getByRole('button', { name: 'Split into 3 keys' }).click();

@@ -46,8 +46,9 @@ test('"two million keys like order-1001 on 12 partitions: is it even?" takes at 
   await user.type('2000000\n');
   await user.click(field(page, 'a'));
   await user.type('12\n');
+  await user.click(page.getByRole('tab', { name: 'Load' }));
   const { keys, settings } = await report(page);
-  expect([keys.distinct, settings.a.partitions, settings.topics, settings.panel]).toEqual([2_000_000, 12, 1, 'load']);
+  expect([keys.distinct, settings.a.partitions, settings.topics, settings.panel]).toEqual([2_000_000, 12, 2, 'load']);
   await expect(headline(page)).toContainText('No partition is hot if the pattern’s keys are equally busy.');
   await expect(names(page)).toHaveText(['order-<1..2000000>']);
   expect(user.actions).toBeLessThanOrEqual(MAX_ACTIONS);
@@ -62,6 +63,7 @@ test('"one of 500 tenants has 40%: what helps?" takes at most eight actions', as
   await user.type('500\n');
   await user.click(input(page));
   await user.type('tenant-7,40%\n');
+  await user.click(page.getByRole('tab', { name: 'Load' }));
   await expect(headline(page)).toContainText('Hot key: tenant-7 has 40%');
   await expect(page.locator('.fix')).toContainText(/salt/i);
   expect((await report(page)).keys.distinct).toBe(500);

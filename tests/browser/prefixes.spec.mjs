@@ -21,13 +21,12 @@ async function typeIds(page) {
 
 test('typed ids get editable prefixes until a key is complete, or the user declines', async ({ page }) => {
   await typeIds(page);
-  await page.getByRole('switch', { name: 'Hash tags' }).click();
-  await page.getByRole('textbox', { name: 'Prefix 1' }).fill('sess:');
-  const pairs = ['sess:{alice}', 'cart:{alice}', 'sess:{bob}', 'cart:{bob}'];
-  await expect(listed(page)).toHaveText(pairs);
   await add(page, 'user:1:cart');
   await expect(listed(page)).toHaveText(['alice', 'bob', 'user:1:cart']);
   await button(page, 'Undo').click();
+  await page.getByRole('switch', { name: 'Hash tags' }).click();
+  await page.getByRole('textbox', { name: 'Prefix 1' }).fill('sess:');
+  const pairs = ['sess:{alice}', 'cart:{alice}', 'sess:{bob}', 'cart:{bob}'];
   await expect(listed(page)).toHaveText(pairs);
   await button(page, 'Use my keys as typed').click();
   await add(page, 'carol');

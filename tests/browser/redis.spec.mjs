@@ -142,7 +142,7 @@ test("what was typed stays through other changes, and gives way to a preset", { 
   await open(page, "v1:panel=redis");
   await box(page).fill('MGET "a b"  c');
   await patterns(page);
-  await tags(page).click();
+  await page.locator('[data-field="masters"]').fill("4");
   await settled(page);
   await expect(box(page)).toHaveValue('MGET "a b"  c');
   await preset(page, "same-node");
@@ -256,7 +256,7 @@ test("box, choices and folds are reached and worked by keyboard", async ({ page 
   await expect(page.locator('table[data-table="redis-atomic"]')).toBeVisible();
   // It stays open while the rest changes.
   await patterns(page);
-  await tags(page).click();
+  await page.locator('[data-field="masters"]').fill("4");
   await settled(page);
   await expect(page.locator('table[data-table="redis-atomic"]')).toBeVisible();
 });

@@ -148,9 +148,9 @@ test('a key typed into an imported table with named columns is added to it', { t
     await page.getByRole('button', { name: /as a new key$/ }).click();
   };
   await add('dee');
-  await expect(keys(page)).toHaveText(['ada', 'bo', 'cy', 'dee']);
+  await expect(keys(page)).toHaveText(['dee', 'ada', 'bo', 'cy']);
   await add('eve,4');
-  await expect(keys(page)).toHaveText(['ada', 'eve', 'bo', 'cy', 'dee']);
-  await expect(page.locator('.keylist .weight')).toHaveText(['5', '4', '3', '2', '1']);
+  await expect(keys(page)).toHaveText(['eve', 'dee', 'ada', 'bo', 'cy']);
+  await expect(page.locator('.keylist .weight')).toHaveText(['4', '1', '5', '3', '2']);
   expect((await exposed(page)).report.settings).toMatchObject({ columns: ['customer'], a: { partitions: 12 } });
 });

@@ -55,9 +55,7 @@ test("a key is added, several when several lines are pasted, and a table when it
   // Of the example, only the typed key stays.
   await expect(keys).toHaveText(["BBNI", "ADRO", "BRIS"]);
   await field(page, "a").fill("6");
-  // Weighted keys open on Load.
-  await expect(page.getByRole("tab", { name: "Load" })).toHaveAttribute("aria-selected", "true");
-  await page.getByRole("tab", { name: "Mapping" }).click();
+  await expect(page.getByRole("tab", { name: "Mapping" })).toHaveAttribute("aria-selected", "true");
 
   // A few cells of a spreadsheet.
   await act(page, "edit").click();

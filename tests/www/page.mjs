@@ -2,68 +2,115 @@
 
 import { readFileSync } from 'node:fs';
 
-import { fromLink, linkOf, typedKeys } from '../../www/state/scenario.js';
-import { INITIAL, update } from '../../www/state/state.js';
-import { Language, Session, choices } from '../engine.mjs';
+import { Pointer } from '../../www/base/pointer.js';
+import { Session as PageSession } from '../../www/base/session.js';
+import { actionsOf } from '../../www/element/actions.js';
+import { Evaluator } from '../../www/element/evaluator.js';
+import { Store } from '../../www/element/store.js';
+import { classify, enter } from '../../www/keys/enter.js';
+import { Importer } from '../../www/keys/importer.js';
+import { pasteLines } from '../../www/keys/lines.js';
+import { DataReader } from '../../www/keys/reader.js';
+import { fromLink } from '../../www/state/scenario.js';
+import * as engine from '../engine.mjs';
+
+const { Language, Session, choices } = engine;
+const ignore = () => {};
 
 // The reader fetches its module by a file URL here.
 globalThis.fetch = async (url) => new Response(readFileSync(url));
 
 export const file = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const english = new Language('en', file('../../www/pkg/en.json'));
+const words = { lang: 'en', isComplete: true, json: file('../../www/pkg/en.json'), text: String };
+const english = new Language('en', words.json);
 export const { presets } = choices();
 
 /** Evaluates a link in a session that has seen nothing else. */
-export function evaluate(link, rows = null, detect = null) {
+export function evaluate(link, rows = null) {
   const session = new Session();
   session.give(rows);
   const view = session.evaluate(link, 48);
   const result = {
     report: view.report(),
     said: view.say(english),
-    keys: view.rows(),
-    implied: detect ? view.editsForRecords(detect.side, detect.name) : [],
   };
   view.free();
   session.free();
   return result;
 }
 
-/** A page without a DOM: every action is followed by the engine's answer. */
-export class Page {
-  state = INITIAL;
-  #clock = 0;
-  #isPage;
+const hostWith = (attributes) => ({
+  getAttribute: (name) => attributes[name] ?? null,
+  hasAttribute: (name) => name in attributes,
+  removeAttribute: (name) => delete attributes[name],
+  matches: () => true,
+  closest: () => null,
+});
 
-  constructor(link = 'v1:', { isPage = false } = {}) {
-    this.#isPage = isPage;
+/** An element without its views: every action is followed by the engine's answer. */
+export class Page {
+  #clock = 0;
+  #store;
+  #evaluator;
+  session = Object.assign(new PageSession(ignore), { engine, words });
+
+  constructor(link = 'v1:', attributes = {}) {
+    const [host, { session }] = [hostWith({ controls: 'all', ...attributes }), this];
+    const store = (this.#store = Object.assign(new Store(host), { presets }));
+    store.dispatch = (action) => Store.prototype.dispatch.call(store, { at: this.#clock, ...action });
+    const evaluator = (this.#evaluator = new Evaluator(store, session, { goesOn: ignore, end: ignore }));
+    const loop = { ask: ignore, askLater: ignore, expect: ignore };
+    this.actions = actionsOf({ host, store, session, evaluator, loop, pointer: new Pointer(), room: { tell: ignore } });
+    this.importer = new Importer(this.actions, new DataReader(), ignore, new AbortController().signal);
     this.do({ type: 'restore', scenario: fromLink(link) });
   }
 
-  /** Dispatches actions in one task, well after the previous ones. */
+  /** Dispatches actions in one task. The next ones come much later. */
   do(...actions) {
+    for (const action of actions) this.#store.dispatch(action);
+    this.#store.changed.clear();
+    while (!this.#store.lesson && this.#evaluator.step(ignore));
+    this.importer.follow(this.session.report);
     this.#clock += 5000;
-    for (const action of actions) this.state = update(this.state, { at: this.#clock, isPage: this.#isPage, ...action });
-    for (let isDetecting = true; isDetecting;) {
-      const { scenario } = this.state;
-      const asked = linkOf(scenario);
-      Object.assign(this, evaluate(asked, scenario.data.rows, scenario.detect));
-      isDetecting = scenario.detect !== null;
-      this.state = update(this.state, { type: 'settle', asked, report: this.report, implied: this.implied, presets });
-    }
     return this;
   }
 
+  get state() {
+    return this.#store.state;
+  }
+
+  /** As programs get it. */
+  get report() {
+    return this.session.released;
+  }
+
+  get said() {
+    return this.session.view.say(english);
+  }
+
   get text() {
-    return new TextDecoder().decode(typedKeys(this.state.scenario) ?? this.keys);
+    return this.actions.text();
   }
 
   get keyNames() {
-    return this.report.keys.rows.map(({ key }) => key);
+    return this.session.report.keys.rows.map(({ key }) => key);
   }
 
+  /** Enters a line that the reader would take for a key. */
   type(line) {
-    return this.do({ type: 'add', line, keys: this.text });
+    enter(this.actions, classify(this.actions, line, this.actions.can().reader));
+    return this.do();
+  }
+
+  async paste(source, target) {
+    if (this.actions.can().reader) await this.importer.receive(source, target);
+    else pasteLines(this.actions, source);
+    return this.do();
+  }
+
+  keepTyped() {
+    this.actions.keepTyped();
+    return this.do();
   }
 
   preview() {

@@ -13,26 +13,27 @@ const KEYS = ['alice', 'bob', 'carol', 'dave', 'erin'];
 const TABS = ['mapping', 'alignment', 'load', 'redis', 'consumers', 'records', 'plan'];
 
 const typeAll = (page) => KEYS.reduce((next, key) => next.type(key), page);
-const paste = (page) => page.do({ type: 'paste-lines', lines: `${KEYS.join('\n')}\n`, keys: page.text, isPlain: true });
+const paste = (page) => page.paste(KEYS.join('\n'));
 const PATHS = {
   'the landing page': typeAll,
   New: (page) => typeAll(page.do({ type: 'new' })),
-  'Only my keys': (page) => typeAll(page).do({ type: 'adopt' }),
+  'Only my keys': (page) => typeAll(page).keepTyped(),
   'a paste': paste,
   'a paste after New': (page) => paste(page.do({ type: 'new' })),
 };
 
 for (const [name, path] of Object.entries(PATHS))
-  test(`by way of ${name}, a tab has the same topics, keys and headline after any other tabs`, () => {
-    const start = () => path(new Page('v1:', { isPage: true }));
+  test(`by way of ${name}, a tab has the same topics, keys and headline after any other tabs`, async () => {
+    const start = () => path(new Page());
     const visit = (page, tab) => {
       const { report, said, keyNames } = page.do({ type: 'edit', field: 'panel', text: tab });
       const { topics, a, b, join } = report.settings;
       return { topics, a, b, join, keyNames, sentence: said.sentence };
     };
-    const expected = TABS.map((tab) => visit(start(), tab));
-    for (const { topics, keyNames } of expected) assert.deepEqual([topics, keyNames.slice(-5)], [2, KEYS]);
-    const page = start();
+    const expected = await Promise.all(TABS.map(async (tab) => visit(await start(), tab)));
+    for (const { topics, keyNames } of expected)
+      assert.deepEqual([topics, keyNames.slice(-5)], [name.includes('New') ? 1 : 2, KEYS]);
+    const page = await start();
     for (let [seed, step] = [name.length, 0]; step < 40; step++) {
       seed = (seed * 48271) % 0x7fffffff;
       const index = seed % TABS.length;

@@ -3,42 +3,32 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { bytesOf } from '../../www/base/fields.js';
-import { detect, look, read } from '../../www/keys/read.js';
+import { retype } from '../../www/keys/enter.js';
+import { read } from '../../www/keys/read.js';
 import { listedKeys } from '../../www/keys/typed.js';
 import { withCandidates } from '../../www/base/table.js';
+import { addTopic } from '../../www/panels/topic-order.js';
 import { fromLink, linkOf } from '../../www/state/scenario.js';
 import { active, update } from '../../www/state/state.js';
 import { Page, evaluate, file, presets } from './page.mjs';
 
 const presetLink = (id) => presets.find((preset) => preset.id === id).link;
 const edit = (field, text) => ({ type: 'edit', field, text });
-const lines = (text, keys = null) => ({ type: 'paste-lines', lines: text, keys });
-const output = async (text) => ({ type: 'paste-output', text: (await detect(new Blob([text]))).value });
-
-/** The two actions of importing records with partitions. */
-async function records(text) {
-  const blob = new Blob([text]);
-  const { proposal, sight } = await look(blob, {});
-  const { bytes, keyFormat, seen } = await read(blob, { ...proposal, sight }, Infinity, () => {});
-  return [
-    { type: 'paste-table', table: bytes, key: '', format: keyFormat, hasRecords: true },
-    { type: 'records', topic: 'a', records: seen, name: '' },
-  ];
-}
-
-const offsets = await output(file('../fixtures/observed/cases/kcat-offsets.txt'));
-const group = await output(file('../fixtures/observed/cases/group-lag-1.txt'));
-const sample = await records(file('../fixtures/observed/kcat-partition-0.txt'));
+const [offsets, group, sample] = ['cases/kcat-offsets', 'cases/group-lag-1', 'kcat-partition-0'].map((name) =>
+  file(`../fixtures/observed/${name}.txt`),
+);
+const EDITOR = { into: 'editor' };
+const TABLE = 'tenant,count\nglobex,40\nacme,10\n';
 const FIVE = 'k1\nk2\nk3\nk4\nk5\n';
 
-test('pasted keys inherit nothing from an example, not even an applied fix', () => {
+test("a preset's names and a fix for its keys go with those keys, and its counts stay as assumptions", async () => {
   const page = new Page(presetLink('hot-region')).preview().do({ type: 'apply' });
   // Four regions, and the 14 buckets of the hot one.
   assert.equal(page.report.keys.distinct, 18);
-  page.do(lines(FIVE, page.text));
-  assert.equal(page.report.link, new Page('v1:panel=load').do(lines(FIVE)).report.link);
-  assert.deepEqual([page.report.keys.distinct, page.report.missing, page.state.scenario.example], [5, ['a'], null]);
+  const { partitions } = page.report.settings.a;
+  const { keys, settings } = (await page.paste(FIVE)).report;
+  assert.deepEqual([keys.distinct, settings.a.name, settings.a.partitions], [5, 'my-topic', partitions]);
+  assert.deepEqual([settings.assumed.includes('a'), page.state.scenario.example], [true, null]);
 });
 
 test('a typed key joins the example and is pinned, until the user keeps only the typed keys', () => {
@@ -46,18 +36,18 @@ test('a typed key joins the example and is pinned, until the user keeps only the
   const pinned = page.report.keys.rows.find(({ id }) => id === page.report.settings.pin);
   assert.deepEqual([page.report.keys.distinct, pinned.key], [11, 'cust-88213']);
   assert.equal(page.state.scenario.example.id, 'six-against-eight');
-  page.do({ type: 'adopt' });
+  page.keepTyped();
   assert.deepEqual([page.keyNames, page.report.missing], [['cust-88213'], ['a', 'b', 'a.client', 'b.client']]);
   assert.deepEqual(page.do(edit('a', '24'), edit('b', '8')).report.missing, []);
   assert.equal(page.do(edit('a', '')).report.missing[0], 'a');
 });
 
-test('plain keys keep the tab and the topics on screen, of which only what the user set is given', () => {
+test('plain keys keep the tab and the topics on screen, and a link’s counts are assumed', async () => {
   const page = new Page('v1:a=12&b.client=sarama-hash&t3=4&a.salt=4&panel=alignment').do(edit('b', '9')).type('mine');
-  const { settings, topics, origins } = page.do({ ...lines(FIVE, page.text), isPlain: true }).report;
+  const { settings, topics, origins } = (await page.paste(FIVE)).report;
   assert.deepEqual(
     [settings.panel, settings.join, settings.a.salt, settings.b.client],
-    ['alignment', 'keyed', 0, 'sarama-hash'],
+    ['alignment', 'keyed', 4, 'sarama-hash'],
   );
   assert.deepEqual(topics.map(({ name, partitions }) => `${name} ${partitions}`).sort(), [
     'my-topic 12',
@@ -66,75 +56,72 @@ test('plain keys keep the tab and the topics on screen, of which only what the u
   ]);
   assert.deepEqual(
     ['a', 'b', 't3', 'b.client'].map((field) => origins.assumed.includes(field)),
-    [true, false, true, true],
+    [true, false, true, false],
   );
-  assert.deepEqual(page.keyNames, ['mine', 'k1', 'k2', 'k3', 'k4', 'k5']);
+  assert.equal(page.text, `mine\n${FIVE}`);
 });
 
-test('after New, keys get a join of 6 vs 8 partitions, but weights and tool output get no second topic', () => {
-  const after = (action) => new Page().do({ type: 'new' }).do(action).report.settings;
-  const { a, b, join } = after({ type: 'add', line: 'maple', keys: '' });
-  assert.deepEqual([a.partitions, b.partitions, join], [6, 8, 'keyed']);
-  const typed = () => new Page().do({ type: 'new' }).do({ type: 'add', line: 'maple', keys: '' });
-  assert.equal(typed().do(lines('birch,5\n', 'maple\n')).report.settings.topics, 1);
-  const unjoined = typed().do(edit('join', 'none'), { type: 'add', line: 'birch', keys: 'maple\n' });
-  assert.equal(unjoined.report.settings.join, 'none');
-  assert.deepEqual([after(lines('maple,5\n', '')).topics, after(offsets).topics], [1, 1]);
+test('New has one topic, and a second one has 8 partitions beside an assumed 6', () => {
+  const added = (...edits) => {
+    const page = new Page().do({ type: 'new' }, ...edits).type('maple');
+    assert.equal(page.report.settings.topics, 1);
+    addTopic(page.actions);
+    const { b, join, assumed } = page.do().report.settings;
+    return [b.partitions, join, assumed.includes('b')];
+  };
+  assert.deepEqual(added(), [8, 'keyed', true]);
+  assert.deepEqual(added(edit('a', '6')), [6, 'keyed', true]);
 });
 
-test('weighted keys keep what the user set in an example, and a second topic only if it was used', () => {
-  const weights = lines('globex,40\nacme,10\n', '');
-  const two = new Page().do(edit('b', '18'), edit('a.client', 'librdkafka')).do(weights).report;
+test('a table keeps what the user set in an example, and a second topic only if it was used', async () => {
+  const two = (await new Page().do(edit('b', '18'), edit('a.client', 'librdkafka')).paste(TABLE)).report;
   assert.deepEqual([two.settings.topics, two.settings.b.partitions, two.keys.distinct], [2, 18, 2]);
   assert.match(two.settings.a.client, /^librdkafka/);
   assert.deepEqual(two.settings.assumed, ['a', 'b.client', 'members', 'masters']);
 
-  const one = new Page().do(edit('a', '12'), edit('a.salt', '4'), edit('members', '5')).do(weights).report;
+  const one = (await new Page().do(edit('a', '12'), edit('a.salt', '4'), edit('members', '5')).paste(TABLE)).report;
   assert.deepEqual([one.settings.topics, one.settings.a.partitions, one.settings.a.salt], [1, 12, 4]);
   assert.deepEqual([one.consumers.members, one.settings.assumed], [5, ['a.client', 'masters']]);
 
-  const added = new Page().do({ type: 'append', text: 'topics=3&t3=6' }).do(weights).report;
+  const added = (await new Page().do({ type: 'append', text: 'topics=3&t3=6' }).paste(TABLE)).report;
   assert.equal(added.settings.topics, 3);
 });
 
 test('a count that the user set stays given when its topic moves', () => {
   const page = new Page().do(edit('b', '18')).do({ type: 'rearrange', link: 'v1:a=18&b=6', order: [1, 0] });
-  const { a, assumed } = page.do({ type: 'adopt' }).report.settings;
+  const { a, assumed } = page.keepTyped().report.settings;
   assert.deepEqual([a.partitions, assumed.includes('a'), assumed.includes('b')], [18, false, true]);
 });
 
-test('the second topic of New gives way to weights, unless it was used', () => {
-  const weighted = (...edits) =>
-    new Page()
-      .do({ type: 'new' })
-      .do(edit('a', '4'), ...edits)
-      .do(lines('globex,40\nacme,10\n', ''));
-  const { report, said } = weighted();
-  assert.deepEqual([report.settings.topics, report.settings.a.partitions, report.issues], [1, 4, []]);
-  assert.doesNotMatch(JSON.stringify(said.sentence) + report.link, /topic-2|b\.client/);
-  for (const use of ['b=8', 'b.client=java', 'b.name=payments', 'b.salt=4', 'join=keyed'])
-    assert.equal(weighted(edit(...use.split('='))).report.settings.topics, 2, use);
-});
-
-test('a typed list can be split only while it is among the keys', () => {
-  const replacements = [{ type: 'type', keys: 'x\ny' }, lines('x\ny\n'), edit('rows', 'x;y'), ...sample.slice(0, 1)];
-  for (const replace of replacements) {
+test('a typed list can be split only while it is among the keys', async () => {
+  for (const replace of [
+    (page) => page.do({ type: 'type', keys: 'x\ny' }),
+    (page) => page.do(edit('rows', 'x;y')),
+    (page) => page.paste('x\ny\n', EDITOR),
+    (page) => page.paste(sample),
+  ]) {
     const page = new Page().do({ type: 'new' }).type('a, b');
-    assert.deepEqual(page.state.scenario.typed, ['a, b']);
-    assert.deepEqual(page.do(replace).state.scenario.typed, [], replace.type);
+    assert.equal(page.actions.lastTyped(), 'a, b');
+    assert.equal((await replace(page)).actions.lastTyped(), '', String(replace));
   }
 });
 
-test('new keys never run into a last line that lacks its end', () => {
-  const edited = () => new Page().do({ type: 'new' }).type('a, b').do({ type: 'type', keys: 'a, b\nx\ny' });
-  const { text } = edited();
-  assert.equal(edited().do({ type: 'split', lines: ['a', 'b'], keys: text }).text, 'x\ny\na\nb\n');
-  assert.equal(edited().do(lines('p\nq\n', text)).text, 'a, b\nx\ny\np\nq\n');
+test('new keys never run into a last line that lacks its end', async () => {
+  const page = new Page().do({ type: 'new' }).type('a, b').do({ type: 'type', keys: 'a, b\nx\ny' });
+  retype(page.actions, ['a', 'b']);
+  assert.equal(page.do().text, 'x\ny\na\nb\n');
+  assert.equal((await page.do({ type: 'undo' }).paste('p\nq\n')).text, 'a, b\nx\ny\np\nq\n');
+});
+
+test('a list that is read again stays beside the keys that it joined', async () => {
+  const page = await new Page().do({ type: 'new' }).type('mine').paste('x,3\ny,4\n');
+  await page.importer.reread({ form: 'raw' });
+  assert.deepEqual(page.do().keyNames, ['mine', 'x,3', 'y,4']);
 });
 
 test('the typed keys follow edits of the list', () => {
   const page = new Page().type('maple').type('birch');
-  page.do({ type: 'type', keys: page.text.replace('maple\n', '').replace('birch', 'birch,7') }).do({ type: 'adopt' });
+  page.do({ type: 'type', keys: page.text.replace('maple\n', '').replace('birch', 'birch,7') }).keepTyped();
   assert.equal(page.text, 'birch,7\n');
 });
 
@@ -145,11 +132,12 @@ test('a typed list is offered as keys, but a weight, JSON and settings are not',
     assert.deepEqual(listedKeys(line), [], line);
 });
 
-test('replaced keys take their records with them, and outlive the sources', () => {
-  const page = new Page().do(offsets).do(...sample);
+test('replaced keys take their records with them, and outlive the sources', async () => {
+  const page = await new Page().paste(offsets);
+  await page.paste(sample);
   assert.match(JSON.stringify(page.report.observed.findings), /hot-key/);
   assert.equal(page.report.settings.a.client, 'librdkafka-consistent-random');
-  page.do(lines(FIVE));
+  await page.paste(FIVE, EDITOR);
   assert.equal(page.report.evidence.a, null);
   assert.doesNotMatch(JSON.stringify([page.said, page.report.link]), /merchant/);
   page.do({ type: 'append', text: 'observed.remove=0' });
@@ -164,8 +152,8 @@ test("a library's name selects its default partitioner, unless it has none", () 
   assert.match(page.said.issues[0].text, /Choose one of: kafka-node-first, /);
 });
 
-test('a lesson never writes to the scenario below it, apart from its language', () => {
-  const page = new Page().do(lines(FIVE));
+test('a lesson never writes to the scenario below it, apart from its language', async () => {
+  const page = await new Page().paste(FIVE);
   const { link } = page.report;
   page.do({ type: 'lesson', link: 'v1:lesson=puzzles&a.salt=4&rows=BBCA' }, edit('a', '9'));
   assert.match(linkOf(active(page.state)), /lesson=puzzles.*a=9/);
@@ -174,10 +162,32 @@ test('a lesson never writes to the scenario below it, apart from its language', 
   assert.deepEqual([page.report.settings.lang, page.keyNames.length], ['id', 5]);
 });
 
-test('after Undo the example is an example again', () => {
-  const page = new Page().type('mine').do(offsets).do({ type: 'undo' });
+test('tool output opens its own panel, wherever the example was', async () => {
+  const { panel } = (await new Page().do({ type: 'new' }).paste(group)).report.settings;
+  assert.notEqual(panel, 'mapping');
+  for (const link of ['v1:', 'v1:panel=redis'])
+    assert.equal((await new Page(link).paste(group)).report.settings.panel, panel);
+});
+
+test("a key is looked up in a file's keys until their text is edited", async () => {
+  const page = await new Page().paste(new File([FIVE], 'keys.txt'));
+  assert.equal(page.type('mine').keyNames.length, 5);
+  assert.deepEqual(page.do({ type: 'type', keys: 'k1' }).type('mine').keyNames, ['k1', 'mine']);
+});
+
+test('the key format of binary keys goes with them, and a chosen one stays', async () => {
+  const formatAfterText = async (page) =>
+    (await page.paste(new File(['ab\ncd\n'], 'keys.txt'))).report.settings.a.format;
+  const page = new Page();
+  page.actions.take({ kind: 'list', bytes: new TextEncoder().encode('00ff'), format: 'hex' });
+  assert.deepEqual([page.do().report.settings.a.format, await formatAfterText(page)], ['hex', 'text']);
+  assert.equal(await formatAfterText(new Page('v1:a.format=hex&rows=00ff')), 'hex');
+});
+
+test('after Undo the example is an example again', async () => {
+  const page = (await new Page().type('mine').paste(offsets)).do({ type: 'undo' });
   assert.deepEqual([page.state.scenario.example.id, page.state.scenario.typed], ['six-against-eight', ['mine']]);
-  assert.equal(page.do(offsets).report.link, new Page().do(offsets).report.link);
+  assert.equal((await page.paste(offsets)).report.link, (await new Page().paste(offsets)).report.link);
   assert.deepEqual(page.keyNames, []);
 });
 
@@ -206,48 +216,20 @@ test('the history keeps only a few large key lists', () => {
   assert.equal(state.past.length, 8);
 });
 
-test('after random actions the report depends only on the link, and Undo restores it exactly', () => {
-  for (let seed = 1; seed <= 12; seed += 1) {
-    let word = seed;
-    const random = (below) => (((word = (Math.imul(word, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32) * below) | 0;
-    const one = (all) => all[random(all.length)];
-    const page = new Page();
-    const edits = ['a=3', 'a=', 'a=x', 'b=12', 'members=5', 'a.salt=4', 'a.client=sarama', 'join=keyed', 'tags=on'];
-    const choose = [
-      () => [edit(...one(edits).split('='))],
-      () => [edit('panel', one(['mapping', 'load', 'consumers', 'plan', 'redis', 'trace']))],
-      () => [{ type: 'open', link: one(presets).link }],
-      () => [{ type: one(['new', 'adopt']) }],
-      () => [page.report.settings.columns.some(Boolean) ? lines('k\n') : { type: 'add', line: 'k', keys: page.text }],
-      () => [lines(FIVE)],
-      () => [{ type: 'type', keys: bytesOf('x,3\ny\n') }],
-      () => [one([offsets, group])],
-      () => sample,
-      () => (page.preview().state.overlay ? [{ type: 'apply' }] : [{ type: 'new' }]),
-    ];
-    const reports = [];
-    for (let step = 0; step < 16; step += 1) {
-      const before = [page.report, page.state.scenario.example];
-      const actions = one(choose)();
-      const where = `seed ${seed}, step ${step}, ${actions[0].type}`;
-      if (random(4) === 0 && !page.state.overlay)
-        page.do({ type: 'lesson', link: 'v1:lesson=puzzles&a=2' }, edit('a.salt', '8')).do({ type: 'close' });
-      reports.push(before);
-      page.do(...actions);
-      assert.ok(page.report.linkComplete, where);
-      assert.deepEqual({ ...page.report, issues: [] }, evaluate(page.report.link).report, where);
-      // Keys keep what the user has set. Records and tool output bring their own topics.
-      const keepsEdits = actions[0].type === 'paste-lines' && before[1]?.edited.some((field) => field !== 'panel');
-      if (before[1] && actions[0].type.startsWith('paste-') && !keepsEdits) {
-        const fromDefault = new Page(`v1:panel=${before[0].settings.panel}`).do(...actions);
-        assert.equal(page.report.link, fromDefault.report.link, where);
-      }
+test('after tool output, records and fixes, the report depends only on the link, and Undo restores it', async () => {
+  const steps = [
+    ...[offsets, group, sample, FIVE].map((text) => (page) => page.paste(text)),
+    (page) => page.do(page.preview().state.overlay ? { type: 'apply' } : { type: 'new' }),
+    (page) => page.do({ type: 'open', link: presetLink('salting') }),
+  ];
+  for (const pair of steps.flatMap((first) => steps.map((second) => [first, second]))) {
+    const [page, reports] = [new Page(), []];
+    for (const step of pair) {
+      reports.unshift(page.report);
+      await step(page);
+      assert.deepEqual({ ...page.report, issues: [] }, evaluate(page.report.link).report);
     }
-    for (const [report, example] of reports.reverse()) {
-      page.do({ type: 'undo' });
-      assert.deepEqual([page.report, page.state.scenario.example], [report, example], `seed ${seed}`);
-    }
-    assert.deepEqual(page.state.past, []);
+    for (const report of reports) assert.deepEqual(page.do({ type: 'undo' }).report, report);
   }
 });
 
@@ -276,7 +258,8 @@ test('candidates that are counted later reach every step of the history, and add
     [0, 1].map(async (column) => (await read(blob, { columns: [column], weight: null }, Infinity, () => {})).bytes),
   );
   const page = new Page('v1:origin=own&topics=1&a=6&panel=load&rows=');
-  page.do({ type: 'paste-table', table: order, key: '', format: '' }).do(edit('a', '4'));
+  page.actions.take({ kind: 'table', bytes: order });
+  page.do().do(edit('a', '4'));
   page.do({ type: 'extend', table: order, extended: withCandidates([order, region], 0) });
   page.do({ type: 'undo' });
   assert.deepEqual([page.report.settings.a.partitions, page.report.settings.candidates], [6, ['order', 'region']]);

@@ -83,7 +83,7 @@ export class App {
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
     const { actions, signal } = (this.#context = context);
-    const parts = (this.#parts = new Parts(context, true));
+    const parts = (this.#parts = new Parts(context));
     const { edit } = parts.plan;
     this.element = parts.frame;
     this.announcer = parts.announcer;
@@ -95,7 +95,7 @@ export class App {
     };
     const imports = (this.#imports = new Imports(actions, signal));
     this.#entry = new Entry(context, this.element, imports);
-    acceptAnywhere(this.element, actions.isPage(), (source) => imports.receive(source), signal);
+    acceptAnywhere(this.element, actions.can().document, (source) => imports.receive(source), signal);
     acceptInFields(this.element, imports, signal);
     this.#toolbar = new Toolbar(context, parts.share, startOver);
     this.#start = new Start(context, this.#entry, imports, startOver);
@@ -298,7 +298,7 @@ export class App {
     if (report.observed || this.#observed) this.#showObserved();
     if (previous && subjectOf(previous) !== subjectOf(now)) this.#showTop(now);
     // On a phone, the preview has scrolled the toolbar out of sight.
-    if (previous?.preview && !preview && this.#context.actions.isPage())
+    if (previous?.preview && !preview && this.#context.actions.can().document)
       this.#toolbar.element.scrollIntoView({ block: 'nearest' });
   }
 

@@ -1,5 +1,6 @@
 // The row below the chart: its legend, the small print, and Details, which opens the checks, comparisons and tables.
 
+import { hasField } from '../base/fields.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -36,9 +37,9 @@ export class Details {
   #buttons;
   #toggle;
   #onOpen;
-  #isPage;
+  #can;
   #smallPrint = el('p', { class: 'assumed', hidden: true });
-  /** A phone has no room for it above the headline. */
+  /** A phone has no room for the assumed values, or for what the example's keys are, above the headline. */
   #assumedLine = el('p', { class: 'assumed-line' });
   /** The section that the user opened. A view without it shows its first instead. @type {Id | null} */
   #chosen = null;
@@ -53,7 +54,7 @@ export class Details {
    */
   constructor({ actions, signal }, legend, onOpen) {
     this.#onOpen = onOpen;
-    this.#isPage = actions.isPage;
+    this.#can = actions.can;
     this.#buttons = IDS.map((id) => {
       const pane = Object.assign(this.panes[id], { id: freshId(), className: 'pane', hidden: true });
       const select = button('disclosure', id, () => this.show(id), signal);
@@ -84,7 +85,10 @@ export class Details {
     const { said, preview } = now;
     patch(this.#smallPrint, nodes(said.assumed));
     this.#smallPrint.hidden = said.assumed.length === 0 || preview !== null;
-    setText(this.#assumedLine, now.assumedLine);
+    const hasSymbols =
+      now.state.scenario.example &&
+      !hasField(now.report.link, ['rows', 'data', 'workload', 'observed', 'redis.command']);
+    setText(this.#assumedLine, now.assumedLine || (hasSymbols ? now.words.text('page.symbols') : ''));
     this.#showSections(now);
     if (this.open === 'checks') patch(this.panes.checks, checks(now));
     patch(this.panes.clients, this.open === 'clients' ? [clientPairs(now)] : []);
@@ -98,7 +102,7 @@ export class Details {
     if (this.#chosen === 'clients' && !labels.clients) this.#chosen = null;
     this.open = this.#chosen && (offered.includes(this.#chosen) ? this.#chosen : (offered[0] ?? null));
     // In another page, the released element has its tables one press away.
-    const isHidden = this.open === null && (this.#isPage() || offered.length === 0);
+    const isHidden = this.open === null && (this.#can().document || offered.length === 0);
     if (wasOpen && !this.open && this.element.matches(':focus-within')) this.#toggle.focus();
     this.element.hidden = isHidden;
     for (const [index, id] of IDS.entries()) {

@@ -23,7 +23,6 @@ import { WhyStrip } from './why-strip.js';
 export class Playground {
   #context;
   #parts;
-  /** @type {Entry} */
   #entry;
   #sidebar;
   #tabs;
@@ -44,14 +43,14 @@ export class Playground {
   constructor(context) {
     const { actions, signal } = (this.#context = context);
     const { edit } = actions;
-    const parts = (this.#parts = new Parts(context, true));
+    const parts = (this.#parts = new Parts(context));
     this.element = parts.frame;
     this.announcer = parts.announcer;
     const openPanel = (/** @type {string} */ panel) => {
       this.#tabs.follow(panel);
       edit('panel', panel);
     };
-    const lines = new Lines(actions, () => this.#entry);
+    const lines = new Lines(actions);
     const reset = () => {
       lines.clear();
       this.#entry.clear();
@@ -65,7 +64,7 @@ export class Playground {
     const [prefixes, keyParts] = [new RedisPrefixes(edit, signal), new KeyParts(edit, signal)];
     this.#tagged = [prefixes, keyParts];
     this.#redis = new RedisSwitch(context, prefixes.element, keyParts.element);
-    this.#redis.element.append(...prefixes.issues);
+    this.#redis.element.append(prefixes.reading, ...prefixes.issues);
     this.#companions = new Companions(context, openPanel);
     this.#why = new WhyStrip(context, openPanel);
     this.#foot = new Foot(parts.tables.element.id, (isOpen) => this.#showTable(isOpen), reset, signal);

@@ -29,13 +29,13 @@ export class RedisBar {
     this.#switch = new RedisSwitch(context, this.#prefixes.element);
     this.#try = button('link under', 'try-command', openCommand, signal);
     this.element = this.#switch.element;
-    this.element.append(command.element, this.#try, command.issue, ...this.#prefixes.issues);
+    this.element.append(command.element, this.#prefixes.reading, this.#try, command.issue, ...this.#prefixes.issues);
   }
 
   /** Keeps only the switch and the masters, and moves the rest to `holder`; `null` moves it back. @param {HTMLElement | null} holder */
   split(holder) {
     if (this.further.parentNode === holder) return;
-    const command = [this.#command.element, this.#try, this.#command.issue];
+    const command = [this.#command.element, this.#prefixes.reading, this.#try, this.#command.issue];
     if (holder) {
       this.further.append(...command);
       holder.append(this.further);

@@ -124,7 +124,7 @@ export class RedisFamilies {
   /** @param {Now} now */
   update(now) {
     const { report, said, preview } = now;
-    const isShown = said.charts[0]?.id === 'slots' && !report.observed?.shown && !preview;
+    const isShown = said.charts[0]?.id === 'slots' && !report.observed?.shown && !preview && !now.chartsCommand;
     const tagging = isShown ? report.redis.tagging : null;
     if (tagging) return this.#keepingFocus(() => this.#show(tagging, now));
     this.element.hidden = this.rest.hidden = true;

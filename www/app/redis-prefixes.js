@@ -1,12 +1,22 @@
 // The two prefixes that bare ids get in the Redis tab: their fields beside the hash-tag switch, and the footer that names the assumption.
 
-import { valueOf } from '../base/fields.js';
-import { PLACEHOLDER, prefixesOf } from '../base/prefixes.js';
+import { hasField, valueOf } from '../base/fields.js';
+import { ASSUMED_PATTERNS, PLACEHOLDER, READING, prefixesOf } from '../base/prefixes.js';
 import { TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { button } from './fix-parts.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+
+/** Whether the headline is about the listed keys. @param {Now['report']} report */
+const isAboutKeys = ({ link, observed }) => valueOf(link, 'redis.command') === '' && !observed?.shown;
+
+/** Reads ids as complete keys, or the reverse. @param {import('../ui/controls.js').Edit} edit @param {Now['report']} report */
+function switchReading(edit, { settings, link }) {
+  edit(READING, settings.literalKeys ? 'patterns' : 'literal');
+  if (settings.literalKeys && settings.isOwn && !hasField(link, Object.keys(ASSUMED_PATTERNS)))
+    for (const [field, pattern] of Object.entries(ASSUMED_PATTERNS)) edit(field, pattern);
+}
 
 export class RedisPrefixes {
   #label = el('span', { 'aria-hidden': 'true' });
@@ -17,6 +27,8 @@ export class RedisPrefixes {
   #now;
   element = el('div', { class: 'prefixes', role: 'group' }, this.#label);
   issues;
+  /** The button for the other reading of the keys. */
+  reading = button('reading', '', { class: 'link under reading' });
 
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
   constructor(edit, signal) {
@@ -30,17 +42,23 @@ export class RedisPrefixes {
       };
       const text = new TextField(`${field}.prefix`, take, signal);
       const id = el('b', { 'aria-hidden': 'true' });
-      setAttribute(text.input, 'autocapitalize', 'off');
       this.element.append(el('span', { class: 'prefix' }, text.input, id));
       return { text, id };
     });
+    this.reading.addEventListener('click', () => this.#now && switchReading(edit, this.#now.report), { signal });
     this.issues = this.#fields.map(({ text }) => text.issue.element);
   }
 
   /** @param {Now} now */
   update(now) {
     const { report, words, draft, issue } = (this.#now = now);
-    const prefixes = prefixesOf(report);
+    const { example, typed, data } = now.state.scenario;
+    const hasOwnKeys = example ? typed.length > 0 : report.keys.distinct > 0 && !report.keys.counted;
+    const isInFooter = now.can.tools && prefixesOf(report) !== null;
+    const isNeeded = hasOwnKeys && (!isInFooter || this.reading.matches(':focus-visible'));
+    this.reading.hidden = !isNeeded || !isAboutKeys(report) || Boolean(data.recording);
+    setText(this.reading, words.text(report.settings.literalKeys ? 'page.prefixes.asIds' : 'page.prefixes.asTyped'));
+    const prefixes = now.chartsCommand ? null : prefixesOf(report);
     this.element.hidden = !prefixes;
     if (!prefixes) return this.#fields.forEach(({ text }) => text.issue.update(''));
     const label = words.text(prefixes.some(({ isAssumed }) => isAssumed) ? 'page.prefixes.assumed' : 'page.prefixes');
@@ -62,13 +80,13 @@ export class RedisPrefixes {
 /** The footer's text and button while the answer is about prefixed ids; otherwise `null`. @param {Now} now */
 export function prefixStep({ report, words }) {
   const prefixes = prefixesOf(report);
-  if (!prefixes || valueOf(report.link, 'redis.command') !== '' || report.observed?.shown) return null;
+  if (!prefixes || !isAboutKeys(report)) return null;
   const text = {
     heading: words.text('page.prefixes.heading'),
     title: words.text('page.prefixes.title'),
     remark: prefixes.some(({ isAssumed }) => isAssumed) ? words.text('page.prefixes.edit') : '',
     isBrief: true,
   };
-  const set = JSON.stringify([['redis.keys', 'literal']]);
+  const set = JSON.stringify([[READING, 'literal']]);
   return { text, buttons: [button('as-typed', words.text('page.prefixes.asTyped'), { 'data-set': set })] };
 }

@@ -15,13 +15,10 @@ import { privacy } from './start.js';
 const pageOf = (url) => url.replace(/(index\.html)?([?#].*)?$/, '');
 
 /** @param {import('../keys/listing.js').Listing} listing @param {Now} now */
-function drawerLabel(
-  { isFiltered, keys: listed, total },
-  { state, typed, report: { keys, observed }, words, controls },
-) {
+function drawerLabel({ isFiltered, keys: listed, total }, { state, typed, report: { keys, observed }, words, can }) {
   if (isFiltered) return words.text(keys.byRow ? 'list.rowsOf' : 'list.keysOf', { n: listed, total }, total);
   const n = keys.distinct;
-  if (controls === 'playground') return words.text('list.keys', { n }, n);
+  if (can.authorKeys) return words.text('list.keys', { n }, n);
   if (n === 0) return words.text(observed ? 'observed.control.sources' : 'page.ownKeys');
   const own = state.scenario.example ? typed.length : n;
   return words.text(own === 0 ? 'page.exampleKeys' : 'page.keyCount', { n: own }, own);
@@ -54,7 +51,7 @@ export class Sidebar {
   constructor(context, { edit, entry, command }) {
     const { actions, signal } = context;
     const keepTyped = () => {
-      actions.send({ type: 'adopt' }, 'link');
+      actions.keepTyped();
       // The button goes with the example. On a phone, the input would open the keyboard.
       if (!this.#closeSheet()) entry.input.focus();
     };

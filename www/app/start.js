@@ -41,7 +41,7 @@ export class Start {
     const open = (/** @type {import('../state/scenario.js').Field[]} */ fields) => {
       imports.clear();
       this.isLeft = true;
-      actions.send({ type: 'ask', fields }, 'link');
+      actions.send({ type: 'new', fields }, 'link');
       entry.input.focus();
     };
     const choose = (/** @type {Event} */ event) => {

@@ -1,6 +1,6 @@
 // The tabs, and on a phone the menu of those that do not fit.
 
-import { MAIN_PANELS } from '../base/form.js';
+import { MAIN_PANELS } from '../base/capabilities.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { Menu, button } from '../ui/menu.js';
 
@@ -14,12 +14,10 @@ export const PLAN_VIEWS = ['plan', 'change', 'lag'];
 const tabOf = (panel) => (PLAN_VIEWS.includes(panel) ? 'plan' : panel);
 
 /** Trace opens from a key, Producer needs records with partitions, and Alignment two topics. @param {Now} now */
-function offered({ report: { settings, evidence }, controls }) {
+function offered({ report: { settings, evidence }, can }) {
   /** @type {Record<string, boolean>} */
   const applies = { trace: false, producer: Boolean(evidence.a ?? evidence.b), alignment: settings.topics > 1 };
-  return (controls === 'playground' ? MAIN_PANELS : TABS).filter(
-    (id) => id === settings.panel || (applies[id] ?? true),
-  );
+  return (can.allPanels ? TABS : MAIN_PANELS).filter((id) => id === settings.panel || (applies[id] ?? true));
 }
 
 export class Tabs {
@@ -101,7 +99,7 @@ export class Tabs {
     }
     if (this.#awaited === report.settings.panel) this.#tabs.get(this.#selected)?.focus();
     this.#awaited = '';
-    this.#more.element.hidden = now.controls === 'playground';
+    this.#more.element.hidden = !now.can.allPanels;
     this.#more.update(now, words.text('page.more'));
   }
 }

@@ -95,7 +95,7 @@ export class WhyStrip {
     patch(this.#trace, [el('span', {}, words.text('tabs.trace')), sign('right')]);
     setAttribute(this.element, 'aria-label', words.text('strip.title'));
     setAttribute(this.element, 'data-tone', why.tone);
-    this.#trace.hidden = now.controls === 'playground' || !canTrace(why, now);
+    this.#trace.hidden = !now.can.allPanels || !canTrace(why, now);
     this.#fit();
   }
 

@@ -59,6 +59,13 @@ export const topicOf = (name) => TOPIC.exec(name)?.[0] ?? '';
 /** The ids of the topics for which a link sets a field, in link order. @param {string} link */
 export const topicIds = (link) => [...new Set(fieldNames(link).map(topicOf))].filter(Boolean);
 
+/** The id of the topic at a position in the link. @param {number} index */
+export const topicId = (index) => ['a', 'b'][index] ?? `t${index + 1}`;
+
+/** The ids of all topics of a canonical link. @param {string} link */
+export const topicsIn = (link) =>
+  Array.from({ length: Number(valueOf(link, 'topics') || 2) }, (_, index) => topicId(index));
+
 /** A text that two links share if they differ only in field order, language, theme, pin or measure. @param {string} link */
 export function fieldsOf(link) {
   const fields = splitLink(withoutFields(link, ['lang', 'theme', 'pin', 'by']))

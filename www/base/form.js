@@ -5,8 +5,6 @@ import { CONTROLS } from './field-table.js';
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
 export const CONTROL_FIELDS = Object.keys(CONTROLS);
 const LEVELS = ['all', 'playground', 'basic', 'none'];
-/** The panels of the main job, which are all that a playground has. */
-export const MAIN_PANELS = ['mapping', 'alignment', 'load', 'redis'];
 
 /**
  * @typedef {object} Form

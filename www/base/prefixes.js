@@ -3,16 +3,21 @@
 import { isAssumed } from './origin.js';
 
 export const PLACEHOLDER = '<key>';
+/** The link field that says whether keys are complete names (`literal`) or ids under prefixes (`patterns`). */
+export const READING = 'redis.keys';
 /** The key patterns that bare ids get, by link field. */
 export const ASSUMED_PATTERNS = { 'redis.a': `user:${PLACEHOLDER}`, 'redis.b': `cart:${PLACEHOLDER}` };
 
 const WORD = String.raw`[\p{L}\p{M}\p{N}]+`;
 const UUID = String.raw`[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}`;
 const EMAIL = String.raw`[\w.+-]+@[\w.-]+`;
-const BARE = new RegExp(String.raw`^(${WORD}([-_]${WORD})?([-_]\d+)*|(${WORD}[-_])?${UUID}|${EMAIL})$`, 'iu');
+const BARE = new RegExp(
+  String.raw`^((${WORD} )*${WORD}([-_]${WORD})?([-_]\d+)*[-_]?|(${WORD}[-_])?${UUID}|${EMAIL})$`,
+  'iu',
+);
 
 /** Whether a key is only an id, such as `alice`, `order-1001` or a UUID, and no complete Redis key. @param {string} key */
-export const isBare = (key) => BARE.test(key);
+export const isBare = (key) => BARE.test(key.trim());
 
 /** The user's two prefixes in the open Redis panel; `null` if it shows other keys. @param {import('./engine.js').Report} report */
 export function prefixesOf(report) {

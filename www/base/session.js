@@ -46,6 +46,8 @@ export class Session {
   showsBefore = false;
   /** Whether Lag is modelled with assumed rates where the scenario has none. */
   assumesRates = false;
+  /** Whether the slot chart shows the keys of a command that are not in the list. */
+  chartsCommands = false;
   /** how often the engine had been started anew when this began */
   #starts = 0;
   /** @type {import('./engine.js').Session | null} */
@@ -127,6 +129,7 @@ export class Session {
     this.#renew();
     this.#session ??= new (/** @type {Engine} */ (this.engine)).Session();
     this.#session.assumesRates = this.assumesRates;
+    this.#session.chartsCommands = this.chartsCommands;
     if (this.#handed !== data) {
       this.#session.give(data.rows);
       this.#session.giveRecording(data.recording);

@@ -33,3 +33,6 @@ export function candidatesIn(bytes) {
 
 /** Whether rows come from the file reader, and were not typed. @param {Uint8Array} rows */
 export const isTable = (rows) => begins(rows, TABLE) || begins(rows, CANDIDATES);
+
+/** Whether the keys have named columns, so that their text is CSV. @param {import('./engine.js').Report | null} report */
+export const hasColumns = (report) => report?.settings.columns.some((column) => column !== '') ?? false;

@@ -3,9 +3,11 @@
 import { fieldNames, hasField, linkField, pickFields, pinnedBytes, valueOf } from '../base/fields.js';
 import { formIn } from '../base/form.js';
 import { hasKeyList, keyOf } from '../base/pointer.js';
+import { hasColumns } from '../base/table.js';
 import { loadWords, speaks } from '../base/words.js';
 import { weighed } from '../keys/weights.js';
 import { EMPTY, PREFERENCES, STEP } from '../state/scenario.js';
+import { inputActions } from './input.js';
 import { DRAW, PAINT, SELECT, WORK } from './loop.js';
 import { FIELDS } from './store.js';
 
@@ -18,9 +20,6 @@ const PAUSE = 200;
 /** Beyond this many milliseconds, no evaluation is made just for a hint. */
 const TOO_SLOW_FOR_HINTS = 150;
 const THEMES = ['light', 'dark'];
-/** The actions that bring in the user's data, and all that start another scenario in place of an example. */
-const IMPORTS = ['paste-lines', 'paste-table', 'paste-output', 'paste-recording'];
-const STARTS = [...IMPORTS, 'new', 'ask', 'adopt', 'keep-command', 'open'];
 
 /** @typedef {ReturnType<typeof actionsOf>} Actions */
 
@@ -29,6 +28,8 @@ export function actionsOf(controller) {
   const { host, store, session, loop, pointer, evaluator, room } = controller;
   /** The language that was chosen last. */
   let language = '';
+  /** The undo step that `asOneStep` collects. @type {'' | 'empty' | 'begun'} */
+  let undoStep = '';
 
   /** Dispatches a change by the user. @param {import('../state/state.js').Action} action @param {string[]} fields for `cp-change` */
   function send(action, ...fields) {
@@ -38,16 +39,18 @@ export function actionsOf(controller) {
       if (FIELDS.includes(field)) host.removeAttribute(field);
     }
     if (fields.includes('link')) {
-      // Pasted output opens its own panel, unless the host page has set one.
-      if (action.type !== 'paste-output') host.removeAttribute('panel');
+      // Input opens no tab under a `panel` attribute.
+      if (!['paste-output', 'input'].includes(action.type)) host.removeAttribute('panel');
       pointer.release();
     }
-    if (fields.includes('link') || IMPORTS.includes(action.type)) evaluator.startOver();
-    const leavesExample = store.scenario.example && host.controls === 'all' && STARTS.includes(action.type);
-    if (leavesExample && session.before.isKept) controller.keepBefore(false);
+    const isImport = action.type === 'input' && action.input.line === undefined;
+    if (fields.includes('link') || isImport) evaluator.startOver();
     controller.notice = '';
     store.secureKeys(session.report, session.view);
-    store.dispatch(action);
+    const { example } = store.scenario;
+    store.dispatch(undoStep === 'begun' ? { ...action, continues: true } : action);
+    undoStep &&= 'begun';
+    if (example && !store.scenario.example && store.can.tools && session.before.isKept) controller.keepBefore(false);
     if (action.type === 'type' && session.cost > SLOW) loop.askLater(PAUSE);
     else loop.ask(WORK, true);
   }
@@ -66,8 +69,8 @@ export function actionsOf(controller) {
     }
     if (field === 'steps') host.removeAttribute('step');
     if (field === 'workload') {
-      const isTable = session.report?.settings.columns.some((column) => column !== '');
-      return send({ type: 'workload', id: text, keys: isTable ? null : (session.view?.rows() ?? null) }, field);
+      const keys = hasColumns(session.report) ? null : (session.view?.rows() ?? null);
+      return send({ type: 'workload', id: text, keys }, field);
     }
     send({ type: 'edit', field, text, place: session.report?.records?.place }, field);
     const [topic, setting] = field.split('.');
@@ -96,13 +99,13 @@ export function actionsOf(controller) {
     if (key !== null) view?.reveal(Uint32Array.of(key));
     // The list stays as it is while one of its keys is pinned or unpinned.
     const staysListed = key !== null && pointer.selection !== null && view?.means(pointer.selection).includes(key);
-    if (!staysListed) pointer.selection = store.isPage && pick !== pinned && hasKeyList(pick) ? pick : null;
+    if (!staysListed) pointer.selection = store.can.keyList && pick !== pinned && hasKeyList(pick) ? pick : null;
     const next = pick === pinned ? pointer.selection : pick;
     // The keys of one topic have other ids than rows that have a key for each topic.
     const id = report.change && report.keys.byRow ? null : keyOf(next);
     pointer.held = id === null ? next : null;
     if (view && (id !== null || hasField(report.link, ['pin']))) send({ type: 'append', text: view.pin(id) }, 'pin');
-    else loop.ask(store.isPage ? SELECT : PAINT, true);
+    else loop.ask(store.can.keyList ? SELECT : PAINT, true);
     if (next === pinned) return;
     const label = (next === pick && key !== null ? view?.keyLabel(key) : null) ?? null;
     room.tell('cp-pin', { pick: next, key: label, text: next === null ? '' : session.describe(next) });
@@ -114,7 +117,18 @@ export function actionsOf(controller) {
   }
 
   return {
+    ...inputActions(controller, send),
     send,
+    /** Makes several changes that Undo takes back together. @template T @param {() => T} change */
+    asOneStep(change) {
+      if (undoStep) return change();
+      undoStep = 'empty';
+      try {
+        return change();
+      } finally {
+        undoStep = '';
+      }
+    },
     edit,
     setFields,
     open,
@@ -122,7 +136,7 @@ export function actionsOf(controller) {
     keepPinned,
     /** Lists the keys of a mark; `false` if it has none, or there is no list. @param {Pick | null} pick */
     select(pick) {
-      if (!pick || !store.isPage || !hasKeyList(pick)) return false;
+      if (!pick || !store.can.keyList || !hasKeyList(pick)) return false;
       keepPinned(pick);
       return true;
     },
@@ -151,24 +165,21 @@ export function actionsOf(controller) {
     },
     /** Goes back to what the host page gave, or else to the default scenario in the same panel. */
     reset() {
-      const isOwn = host.controls === 'all' && !host.hasAttribute('link') && !host.hasAttribute('preset');
+      const isOwn = store.can.tools && !host.hasAttribute('link') && !host.hasAttribute('preset');
       open((!isOwn && store.untouched) || `${EMPTY}panel=${host.panel}`);
       store.untouched = null;
     },
     /** @param {number} id a key's @param {number} weight */
     weigh: (id, weight) =>
-      send({ type: 'weigh', keys: weighed(session.view?.rows() ?? new Uint8Array(), id, weight) }, 'rows'),
-    /** Before a key is added: keeps the keys of a Redis command, if they are the listed ones. Returns whether they are. */
-    keepCommandKeys() {
-      const keys = evaluator.current().view.commandRows();
-      if (keys?.length) send({ type: 'keep-command', keys }, 'rows');
-      return Boolean(keys?.length);
-    },
+      send({ type: 'amend', keys: weighed(session.view?.rows() ?? new Uint8Array(), id, weight) }, 'rows'),
     /** Whether a typed line is a key or a pattern, and its share. @param {string} line */
     parseLine: (line) => (session.isLost ? null : session.speech.language.parseLine(line)),
+    tagTarget: () => session.view?.tagTarget(session.speech.language),
     describedRows: () => session.drawn?.describedRows() ?? null,
     /** What an edit of those rows would change. @param {import('../pkg/copartition.js').RowEdit} edit */
     rowEdit: (edit) => evaluator.current().view.editRows(session.speech.language, edit),
+    /** Why the rows on the screen cannot take a pattern or share; empty if they can. @param {string} text */
+    rowIssue: (text) => session.view?.editRows(session.speech.language, { kind: 'add', text }).issue ?? '',
     /** Shows a line until the next change. @param {string} text */
     notify(text) {
       controller.notice = text;
@@ -222,13 +233,10 @@ export function actionsOf(controller) {
       return work;
     },
     loadAllWords: () => controller.loadAllWords(),
-    /** Whether the element is the whole page, so that a paste or drop anywhere is meant for it. */
-    isPage: () => !store.isPlayground && host.matches('body > main > :only-child'),
+    can: () => store.can,
     isExample: () => Boolean(store.scenario.example),
     recording: () => store.scenario.data.recording,
     canRedo: () => store.state.future.length > 0,
-    /** Whether the user has selected a tab of the example. */
-    hasChosenPanel: () => Boolean(store.scenario.example?.edited.includes('panel')),
     hasPanelAttribute: () => host.hasAttribute('panel'),
     current: () => evaluator.current(),
     report: () => session.report,
@@ -273,7 +281,7 @@ export function actionsOf(controller) {
     /** @param {string} [fields] further ones, in link syntax */
     whole(fields) {
       evaluator.current();
-      return session.whole(fields ? `${store.asked()}&${fields}` : store.asked(), store.isPage);
+      return session.whole(fields ? `${store.asked()}&${fields}` : store.asked(), store.can.keyList);
     },
   };
 }

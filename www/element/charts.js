@@ -13,7 +13,7 @@ import { Pairs } from './pairs.js';
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
  * @property {import('../base/pointer.js').Pointer} pointer
- * @property {{isPage: boolean, draft: string, scenario: import('../state/scenario.js').Scenario}} store
+ * @property {{can: {keyList: boolean}, draft: string, scenario: import('../state/scenario.js').Scenario}} store
  * @property {{typed: number[]}} evaluator
  */
 
@@ -53,8 +53,10 @@ export class Charts {
     const { engine, report } = this.#context.session;
     const height = /** @type {import('../base/engine.js').Engine} */ (engine).chartHeight(this.#name(chart), width);
     if (chart !== 'slots' || !report) return height;
-    const row = report.settings.literalKeys && report.redis.drawn <= MAX_CALLOUTS ? CALLOUT_ROW : SLOTS_ROW;
-    return Math.min(height, SLOTS_HEADER + row * Math.max(report.redis.drawn, 1));
+    const isCommand = this.#context.session.drawn?.chartsCommand;
+    const drawn = isCommand ? report.redis.command.rows.reduce((sum, { keys }) => sum + keys, 0) : report.redis.drawn;
+    const row = (isCommand || report.settings.literalKeys) && drawn <= MAX_CALLOUTS ? CALLOUT_ROW : SLOTS_ROW;
+    return Math.min(height, SLOTS_HEADER + row * Math.max(drawn, 1));
   }
 
   /** The why strip, whose key the charts then highlight; `null` if the view has none. @param {import('./now.js').Now} now */
@@ -176,7 +178,7 @@ export class Charts {
 
   get #hasCompanions() {
     const { store, session } = this.#context;
-    return store.isPage && ['mapping', 'alignment', 'load'].includes(session.report?.settings.panel ?? '');
+    return store.can.keyList && ['mapping', 'alignment', 'load'].includes(session.report?.settings.panel ?? '');
   }
 
   /** The goal line that a puzzle sets on its figure. */

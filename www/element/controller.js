@@ -78,7 +78,7 @@ export class Controller {
     this.room = new Room(root);
     this.store = new Store(host);
     this.#shown = this.store.scenario;
-    this.evaluator = new Evaluator(this.store, this.session);
+    this.evaluator = new Evaluator(this.store, this.session, new Working());
     this.charts = new Charts({
       host,
       session: this.session,
@@ -263,7 +263,7 @@ export class Controller {
     await lesson.show();
     if (signal.aborted) return AGAIN;
     if (this.room.isTaken) return undefined;
-    this.room.prepare(lesson.element, this.host.controls !== 'all');
+    this.room.prepare(lesson.element, !this.store.can.tools);
     this.room.give(lesson.element);
     this.room.tell('cp-ready');
     return undefined;
@@ -271,7 +271,7 @@ export class Controller {
 
   /** Builds the first figure in short tasks. A change in between starts it again. @param {AbortSignal} signal */
   async #start(signal) {
-    const app = ['app', 'playground'].includes(this.#kind) ? outOf('app/app.js', import('../app/app.js')) : null;
+    const app = this.store.can.keyList ? outOf('app/app.js', import('../app/app.js')) : null;
     const standard = this.#kind === 'figure' ? outOf('figure/frame.js', import('../figure/frame.js')) : null;
     const loading = [
       this.session.start(),
@@ -377,7 +377,7 @@ export class Controller {
   #paint() {
     this.#revealKeys();
     const now = nowOf(this);
-    if (this.actions.isPage()) this.host.toggleAttribute('data-previewing', Boolean(now?.preview));
+    if (this.store.can.document) this.host.toggleAttribute('data-previewing', Boolean(now?.preview));
     if (now) this.view?.update(now);
   }
 

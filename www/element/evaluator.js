@@ -2,13 +2,12 @@
 
 import { STILL } from '../base/field-table.js';
 import { bytesOf, topicOf } from '../base/fields.js';
-import { MAIN_PANELS } from '../base/form.js';
+import { MAIN_PANELS } from '../base/capabilities.js';
 import { hasFewKeys } from '../base/few-keys.js';
 import { ALL_ROWS, FIRST_ROWS } from '../base/session.js';
 import { betterOrder } from '../state/pairing.js';
 import { STEP } from '../state/scenario.js';
 import { AGAIN } from './loop.js';
-import { Working } from './working.js';
 
 /** The fields that rename Redis keys, which then slide to their new slots. */
 const TAG_FIELDS = ['tags', 'redis.tags', 'redis.part', 'redis.families'];
@@ -28,12 +27,12 @@ export class Evaluator {
   #isStopped = false;
   /** Whether the scenario has replaced the evaluated one, rather than being an edit of it. */
   #isReplaced = false;
-  working = new Working();
   /** The ids of the keys that the user typed, newest first. @type {number[]} */
   typed = [];
 
-  /** @param {import('./store.js').Store} store @param {import('../base/session.js').Session} session */
-  constructor(store, session) {
+  /** @param {import('./store.js').Store} store @param {import('../base/session.js').Session} session @param {import('./working.js').Working} working */
+  constructor(store, session, working) {
+    this.working = working;
     this.#store = store;
     this.#session = session;
   }
@@ -49,7 +48,7 @@ export class Evaluator {
     const [store, session] = [this.#store, this.#session];
     const { preview } = store;
     this.#isStopped = false;
-    session.assumesRates = store.isPage;
+    session.assumesRates = session.chartsCommands = store.can.keyList;
     if (!preview || !this.#isCurrent) {
       if (!this.#prepare(store.asked(), FIRST_ROWS, stop)) return AGAIN;
       const { detect } = store.scenario;
@@ -70,7 +69,8 @@ export class Evaluator {
     const [store, { report, view }] = [this.#store, this.#session];
     const { pairing, drafts } = store.scenario;
     // A new order would drop what was typed into a topic's field and rejected.
-    if (!store.isPage || store.preview || !report || !view || drafts.some(([field]) => topicOf(field))) return false;
+    if (!store.can.keyList || store.preview || !report || !view || drafts.some(([field]) => topicOf(field)))
+      return false;
     const order = betterOrder(pairing, report);
     if (!order) return false;
     store.secureKeys(report, view);
@@ -122,7 +122,7 @@ export class Evaluator {
   #adjust(view) {
     const store = this.#store;
     this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
-    if (store.isPage || store.lessonScale !== null) view.omitDefaultComparison();
+    if (store.can.keyList || store.lessonScale !== null) view.omitDefaultComparison();
     if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
   }
 

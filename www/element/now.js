@@ -44,6 +44,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {(field: string) => string} issue what is wrong with a field
  * @property {string} notice a message of the element's own
  * @property {string | null} before the headline of the scenario that is kept for comparison
+ * @property {import('../base/capabilities.js').Capabilities} can
+ * @property {boolean} chartsCommand whether the slot chart has a command's keys instead of the listed ones
  * @property {string} controls `all`, `playground`, `basic` or `none`
  * @property {string[]} fields the link fields that have a control instead; `controls` is then `none`
  * @property {Record<string, string[]>} options the values that `controls` lists for a field
@@ -68,14 +70,14 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
   const { language, offers } = session.speech;
   const { panel, topics } = report.settings;
   const { drafts, issue, clientIds } = store.scenario;
-  const said = store.isPage ? view.sayInPage(language, clientIds) : view.say(language);
+  const said = store.can.keyList ? view.sayInPage(language, clientIds) : view.say(language);
   const { kind, level, fields, options } = formIn(host);
   const captioned = kind === 'captioned';
   return {
     state: store.state,
     report,
     said,
-    assumedLine: store.isPage ? (session.preview ?? view).assumedLine(language) : '',
+    assumedLine: store.can.keyList ? (session.preview ?? view).assumedLine(language) : '',
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS, clientIds)),
@@ -98,6 +100,8 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]
       .filter(Boolean)
       .join(' '),
+    can: store.can,
+    chartsCommand: view.chartsCommand,
     controls: level,
     fields,
     options,

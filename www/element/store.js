@@ -1,7 +1,7 @@
 // Holds an element's state, and combines it with the attributes that the host page has set.
 
+import { MAIN_PANELS, capabilitiesOf } from '../base/capabilities.js';
 import { valueOf } from '../base/fields.js';
-import { MAIN_PANELS, formIn } from '../base/form.js';
 import { fromFragment, isPacked, readable } from '../base/link.js';
 import { together } from '../state/given.js';
 import { COMMAND, EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
@@ -38,25 +38,15 @@ export class Store {
 
   /** @param {import('../state/state.js').Action} action */
   dispatch(action) {
-    this.state = update(this.state, {
-      at: performance.now(),
-      isPage: this.isPage,
-      isPlayground: this.isPlayground,
-      ...action,
-    });
+    this.state = update(this.state, { at: performance.now(), can: this.can, ...action });
   }
 
   get scenario() {
     return active(this.state);
   }
 
-  /** Whether the element answers as the full page does, and not as a figure. */
-  get isPage() {
-    return this.#host.getAttribute('controls') === 'all' || this.isPlayground;
-  }
-
-  get isPlayground() {
-    return formIn(this.#host).kind === 'playground';
+  get can() {
+    return capabilitiesOf(this.#host);
   }
 
   get preview() {
@@ -138,7 +128,7 @@ export class Store {
     });
     if (this.carriedKey !== '') attributes.push(['yours', this.carriedKey]);
     const link = linkOf(withFields({ ...this.scenario, link: this.#link }, fields), attributes);
-    const lacksTab = this.isPlayground && !MAIN_PANELS.includes(valueOf(link, 'panel') || this.panel);
+    const lacksTab = !this.can.allPanels && !MAIN_PANELS.includes(valueOf(link, 'panel') || this.panel);
     return lacksTab ? `${link}&panel=mapping` : link;
   }
 

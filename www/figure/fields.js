@@ -63,7 +63,6 @@ function keyInput({ choices, signal }, edit) {
   /** @type {string | undefined} */
   let initial;
   const text = new TextField('yours', (field, key) => edit(field, key || (initial ?? '')), signal);
-  text.input.autocapitalize = 'off';
   const update = (/** @type {Now} */ now) => {
     const { caption, value } = settingOf('yours', now, choices);
     initial ??= value;

@@ -20,7 +20,7 @@ export class FixedHeight {
 
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
-    this.parts = new Parts(context, true);
+    this.parts = new Parts(context);
     const { frame, announcer, instead, plan, records, legend, notice } = this.parts;
     this.#maxLinkRows = context.choices.maxLinkRows;
     this.#fields = new Fields(context, plan.edit);

@@ -28,7 +28,7 @@ export class Frame {
 
   /** @param {import('../element/controller.js').Context} context */
   constructor(context) {
-    const parts = (this.#parts = new Parts(context, false));
+    const parts = (this.#parts = new Parts(context));
     const { frame, plan, records, sentence, legend, share, tables } = parts;
     this.#maxLinkRows = context.choices.maxLinkRows;
     this.element = frame;

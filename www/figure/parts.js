@@ -29,8 +29,8 @@ export class Parts {
   help = el('p', { class: 'issue help', hidden: true });
   notice = new Notice();
 
-  /** @param {import('../element/controller.js').Context} context @param {boolean} isPage */
-  constructor(context, isPage) {
+  /** @param {import('../element/controller.js').Context} context */
+  constructor(context) {
     const { actions, charts, choices, working, signal } = (this.#context = context);
     this.announcer = new Announcer(signal);
     this.area = new ChartArea(context, () => this.#time);
@@ -39,7 +39,7 @@ export class Parts {
     this.plan = new PlanHost(choices, actions.edit, () => this.area.draw(), signal);
     const { edit } = this.plan;
     const say = (/** @type {string} */ text) => this.announcer.say(text);
-    this.sentence = new Sentence(context, edit, isPage);
+    this.sentence = new Sentence(context, edit);
     this.legend = new Legend(choices.measures, edit, signal);
     /** @type {import('../share/share.js').Sharing} */
     const sharing = {
@@ -134,14 +134,13 @@ export class Parts {
   /** @param {Now} now @param {Now} [drawn] what the charts show, if that is a preview */
   update(now, drawn = now) {
     this.now = now;
-    const { report, words, controls } = now;
+    const { report, words, controls, can } = now;
     const attributes = {
       lang: words.lang,
       'data-dark': now.dark,
       'data-panel': report.settings.panel,
       'data-single': report.settings.topics === 1,
-      // A playground has the styles of the page.
-      'data-controls': controls === 'playground' ? 'all' : controls,
+      'data-controls': can.keyList ? 'all' : controls,
       'data-still': now.still,
       'data-observed': report.observed?.shown ?? false,
     };
@@ -152,7 +151,7 @@ export class Parts {
     this.legend.update(drawn);
     const figure = now.concealed ? undefined : partsOf(drawn.report).figure;
     // Elsewhere, steppers or the topic bar name the topics.
-    const needsNames = now.captioned || (controls === 'all' && Boolean(report.change));
+    const needsNames = now.captioned || (can.tools && Boolean(report.change));
     patch(this.instead, figure ? [figure(drawn)] : needsNames ? railNames(drawn) : []);
   }
 }

@@ -10,7 +10,7 @@ import { Scrub, fill } from './scrub.js';
 export class Sentence {
   #context;
   #edit;
-  #isPage;
+  #isHeadline;
   /** The controls stay the same elements while the words around them change. @type {Map<string, Scrub>} */
   #scrubs = new Map();
   #counts = el('span');
@@ -25,24 +25,24 @@ export class Sentence {
   headline = '';
   text = '';
 
-  /** @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} edit @param {boolean} isPage */
-  constructor(context, edit, isPage) {
+  /** @param {import('../element/controller.js').Context} context @param {import('../ui/controls.js').Edit} edit */
+  constructor(context, edit) {
     this.#context = context;
     this.#edit = edit;
-    this.#isPage = isPage;
+    const isHeadline = (this.#isHeadline = context.actions.can().keyList);
     this.element.append(this.question, el('p', { class: 'says' }, this.lead, ' ', this.#why), this.#before);
-    setAttribute(this.lead, 'role', isPage ? 'heading' : null);
-    setAttribute(this.lead, 'aria-level', isPage ? 2 : null);
+    setAttribute(this.lead, 'role', isHeadline ? 'heading' : null);
+    setAttribute(this.lead, 'aria-level', isHeadline ? 2 : null);
   }
 
   /** @param {Now} now @param {Now['said']['sentence']} sentence @param {string} [question] */
   update(now, { counts, lead, rest }, question = '') {
     const held = now.held === null || now.preview ? '' : now.describe(now.held);
-    const control = (/** @type {string} */ field) => (this.#isPage ? null : this.#count(field, now));
+    const control = (/** @type {string} */ field) => (this.#isHeadline ? null : this.#count(field, now));
     const handle = now.controls === 'none' || now.preview ? undefined : control;
     setText(this.question, question);
     // The page has the counts in its topic bar.
-    fill(this.#counts, counts.length > 0 && !this.#isPage ? [...nodes(counts, handle), ' '] : []);
+    fill(this.#counts, counts.length > 0 && !this.#isHeadline ? [...nodes(counts, handle), ' '] : []);
     fill(this.#outcome, nodes(lead, handle));
     // Without controls, a button in the sentence is its text.
     const pieces = rest.map((piece) => (!handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece));

@@ -1,7 +1,7 @@
 // Classifies text that is pasted or dropped into a text field, so that tool output and unrecognised text do not stay there.
 
 import { USER_DATA } from '../base/field-table.js';
-import { isKeys, needsClassifying } from './typed.js';
+import { needsClassifying } from './typed.js';
 
 /** The fields whose text goes into the link as it is. The others validate theirs. */
 const FREE_TEXT = [
@@ -34,7 +34,6 @@ function belongsIn(field, text, { kind, value, extracted, hasSecret }) {
  * @param {AbortSignal} signal
  */
 export function acceptInFields(frame, imports, signal) {
-  const detect = (/** @type {string} */ text) => imports.detect(text);
   const receive = (/** @type {string} */ text) => void imports.receive(text);
   /** @param {Event} event @param {string} text */
   const intercept = async (event, text) => {
@@ -53,7 +52,7 @@ export function acceptInFields(frame, imports, signal) {
     if (isFigure) return receive(text);
     // A stepper keeps the focus after a step, and several lines are never a count.
     if (target.closest('.stepper') && (hasLines || target.readOnly)) return receive(text);
-    const found = await detect(text).catch(() => null);
+    const found = await imports.detect(text).catch(() => null);
     if (found && !belongsIn(field, text, found))
       return void imports.receive(text, { isCommand: field === 'redis.command' && found.kind === 'redis-command' });
     const clipboardData = new DataTransfer();
@@ -74,7 +73,7 @@ export function acceptInFields(frame, imports, signal) {
     event.preventDefault();
     event.stopPropagation();
     const text = input.value;
-    if (!(await isKeys(text, detect))) receive(text);
+    if (!(await imports.isKeys(text))) receive(text);
     else if (input.value === text)
       form.dispatchEvent(Object.assign(new Event('submit', { cancelable: true }), { isRepeated: true }));
   };

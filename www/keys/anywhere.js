@@ -14,12 +14,12 @@ export const isInField = (event) =>
 
 /**
  * @param {HTMLElement} frame
- * @param {boolean} isPage
+ * @param {boolean} hasDocument
  * @param {(source: File | string) => void} receive
  * @param {AbortSignal} signal
  */
-export function acceptAnywhere(frame, isPage, receive, signal) {
-  const area = isPage ? document.documentElement : frame;
+export function acceptAnywhere(frame, hasDocument, receive, signal) {
+  const area = hasDocument ? document.documentElement : frame;
   // Text that is dragged within the page is not input.
   let isOwnDrag = false;
   for (const type of ['dragstart', 'dragend'])

@@ -1,4 +1,4 @@
-// Adds and edits the rows that describe keys. The engine decides what each edit does to the link.
+// Edits the rows that describe keys. The engine decides what each edit does to the link.
 
 import { hasField } from '../base/fields.js';
 
@@ -9,36 +9,18 @@ import { hasField } from '../base/fields.js';
 /** Whether a scenario has patterns or shares. @param {Report} report */
 export const isDescribed = ({ link }) => hasField(link, ['patterns', 'shares']);
 
-/** Whether a first pattern or share asks about the load: no other question has been chosen. @param {Actions} actions @param {Report} report */
-function asksForLoad(actions, report) {
-  const { panel } = report.settings;
-  const isOpen = panel === 'mapping' && !actions.hasChosenPanel() && !actions.hasPanelAttribute();
-  return (isOpen || panel === 'load') && !isDescribed(report);
-}
-
 /**
  * Makes an edit, and returns why it was refused, or nothing.
  * @param {Actions} actions @param {RowEdit} edit
- * @param {{further?: string[], continues?: boolean, isForLoad?: boolean}} [options] `further` is link fields to set with it; see `Change` for the others
+ * @param {{further?: string[], continues?: boolean}} [options] `further` is link fields to set with it; a drag `continues` its undo step
  */
-export function editRow(actions, edit, { further = [], continues = false, isForLoad = false } = {}) {
+export function editRow(actions, edit, { further = [], continues = false } = {}) {
   const { fields, keys, issue, note } = actions.rowEdit(edit);
   if (issue) return issue;
   const text = [fields, ...further].filter(Boolean).join('&');
-  actions.send({ type: 'describe', text, keys, continues, isForLoad }, 'rows');
+  actions.send({ type: 'describe', text, keys, continues }, 'rows');
   if (note) actions.notify(note);
   return '';
-}
-
-/**
- * Adds a pattern, or a key with its share. An example gives way to the user's own scenario.
- * @param {Actions} actions @param {string} line @param {string[]} [further] link fields to set with it
- */
-export function addRow(actions, line, further = []) {
-  const isForLoad = asksForLoad(actions, actions.current().report);
-  const continues = actions.keepCommandKeys() || actions.isExample();
-  if (actions.isExample()) actions.send({ type: 'adopt', isForLoad }, 'rows');
-  return editRow(actions, { kind: 'add', text: line }, { further, continues, isForLoad });
 }
 
 /** A change of one row's share, from the press to the release. It is one undo step. */

@@ -1,7 +1,7 @@
 // One row of the user's own list: a key or a pattern, with its share, its count and where it goes.
 
 import { IssueText } from '../ui/controls.js';
-import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { el, exactField, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { keyNode, redisKey } from '../ui/said.js';
 import { patternNode } from './offer.js';
 import { NameCell, PlaceCells, placeTexts } from './row.js';
@@ -19,15 +19,7 @@ import { NameCell, PlaceCells, placeTexts } from './row.js';
  */
 
 /** @param {string} part @param {string} [inputmode] */
-const field = (part, inputmode) =>
-  el('input', {
-    type: 'text',
-    'data-part': part,
-    inputmode: inputmode ?? null,
-    autocomplete: 'off',
-    autocapitalize: 'off',
-    spellcheck: 'false',
-  });
+const field = (part, inputmode) => exactField('input', { 'data-part': part, inputmode: inputmode ?? null });
 
 /** @param {string} part @param {...Node} content */
 const partButton = (part, ...content) => el('button', { type: 'button', 'data-part': part }, ...content);

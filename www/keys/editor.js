@@ -1,11 +1,11 @@
 // The keys as text to type or paste into, with export commands and generated events.
 
+import { hasColumns } from '../base/table.js';
 import { IssueText } from '../ui/controls.js';
-import { el, setAttribute, setText } from '../ui/dom.js';
+import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { DrawBox } from './draw.js';
-import { isImport, isTable } from './entry.js';
 import { Recipes } from './recipes.js';
-import { isKeys, needsClassifying } from './typed.js';
+import { isImport, needsClassifying } from './typed.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -39,7 +39,7 @@ export class KeyEditor {
   #accepted = new Set();
   /** The numbers of the typed lines that are not keys. @type {number[]} */
   #skipped = [];
-  text = el('textarea', { rows: 12, spellcheck: 'false', autocomplete: 'off', wrap: 'off', 'data-field': 'rows' });
+  text = exactField('textarea', { rows: 12, wrap: 'off', 'data-field': 'rows' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./entry.js').Receiver} imports */
   constructor({ choices, actions, signal }, imports) {
@@ -67,7 +67,7 @@ export class KeyEditor {
     clearTimeout(this.#pause);
     const lines = this.text.value.split(/\r\n?|\n/);
     const doubtful = lines.filter((line) => !this.#accepted.has(line) && needsClassifying(line));
-    const waits = doubtful.length > 0 || isTable(this.#actions.report());
+    const waits = doubtful.length > 0 || hasColumns(this.#actions.report());
     if (waits) this.#pause = setTimeout(() => this.#classify(lines, doubtful), PAUSE);
     else this.#send(lines, []);
   }
@@ -75,7 +75,7 @@ export class KeyEditor {
   /** @param {string[]} lines @param {string[]} doubtful those of them that may not be keys */
   async #classify(lines, doubtful) {
     const { value } = this.text;
-    const check = (/** @type {string} */ line) => isKeys(line, (text) => this.#imports.detect(text));
+    const check = (/** @type {string} */ line) => this.#imports.isKeys?.(line);
     // So many at once were pasted, and a paste is classified as a whole.
     const areKeys = doubtful.length > MANY_LINES ? doubtful.map(() => true) : await Promise.all(doubtful.map(check));
     for (const line of doubtful.filter((_, index) => areKeys[index])) this.#accepted.add(line);
@@ -91,7 +91,7 @@ export class KeyEditor {
     this.#isTyped = true;
     this.#skipped = skipped.map((line) => lines.indexOf(line) + 1);
     const keys = lines.map((line) => (skipped.includes(line) ? '' : line)).join('\n');
-    if (isTable(this.#actions.report())) this.#imports.run((importer) => importer.retype(keys));
+    if (hasColumns(this.#actions.report())) this.#imports.run?.((importer) => importer.retype(keys));
     else this.#actions.send({ type: 'type', keys }, 'rows');
   }
 
@@ -146,7 +146,7 @@ export class KeyEditor {
     setAttribute(this.text, 'aria-invalid', issue('rows') ? 'true' : null);
     setText(
       this.#hint,
-      words.text(this.text.hidden ? 'keys.tooMuch' : isTable(report) ? 'keys.tableHint' : 'keys.textHint'),
+      words.text(this.text.hidden ? 'keys.tooMuch' : hasColumns(report) ? 'keys.tableHint' : 'keys.textHint'),
     );
     const isIn = (/** @type {string | undefined} */ form) => this.text.value === this.text.value.normalize(form);
     this.#forms.hidden = FORMS.every(isIn);

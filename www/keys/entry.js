@@ -1,35 +1,25 @@
 // The one input: a key to find or add, a paste, or a file.
 
-import { hasField } from '../base/fields.js';
 import { isBare, prefixesOf } from '../base/prefixes.js';
+import { hasColumns } from '../base/table.js';
 import { IssueText } from '../ui/controls.js';
-import { el, setAttribute, setText } from '../ui/dom.js';
+import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
-import { addRow, isDescribed } from './describe.js';
+import { isDescribed } from './describe.js';
+import { classify, enter, enterAll, hintOf, retype } from './enter.js';
 import { FEW, totalOf } from './listing.js';
 import { Offer } from './offer.js';
 import { columnsOf } from './places.js';
 import { PlaceCells, placeTexts } from './row.js';
-import { isKeys, listedKeys, needsClassifying } from './typed.js';
+import { isImport, listedKeys } from './typed.js';
 import { acceptUndo } from './undo.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** What takes any text other than a key. @typedef {Pick<import('./imports.js').Imports, 'summary' | 'importer' | 'receive' | 'run' | 'warmUp' | 'update'> & {detect: import('./typed.js').Detect}} Receiver */
+/** @typedef {import('./imports.js').Imports} Imports */
+/** What takes any text other than a key. @typedef {Pick<Imports, 'summary' | 'receive' | 'update'> & Partial<Pick<Imports, 'run' | 'warmUp' | 'isKeys'>>} Receiver */
 
 /** Below this width in pixels, the input has the shorter placeholder. */
 const NARROW = 240;
-
-/** Whether pasted text is more than one typed key: several lines, JSON, or a list. @param {string} text */
-export const isImport = (text) => /[\r\n]|^(\{\s*"|\[\s*["'{])|^[^",\t]*([,\t][^",\t]*){2}/.test(text.trim());
-
-/** Whether the keys are a table with named columns, whose text is CSV. @param {Now['report'] | null} report */
-export const isTable = (report) => report?.settings.columns.some((column) => column !== '') ?? false;
-
-/** Whether a line is a whole Redis key, and not an id for key patterns. Patterns that the user wrote take any id. @param {string} line @param {Now['report']} report */
-const isCompleteKey = (line, { settings, link }) =>
-  settings.panel === 'redis' &&
-  /[:/|{]/.test(line) &&
-  (settings.exampleKeys || !hasField(link, ['redis.a', 'redis.b']));
 
 export class Entry {
   #actions;
@@ -39,6 +29,9 @@ export class Entry {
   #places = new PlaceCells(this.#partitions);
   #choose;
   #split;
+  #trim;
+  #spaceNote = el('span', { role: 'status' });
+  #space = el('p', { class: 'space-note', hidden: true }, this.#spaceNote);
   #offer;
   #issue = new IssueText();
   /** What the list last found. @type {import('./listing.js').Listing | null} */
@@ -54,21 +47,16 @@ export class Entry {
   #file = el('input', { type: 'file', class: 'hidden', tabindex: -1, 'aria-hidden': 'true' });
   /** The topic that the file being chosen is for. @type {string | undefined} */
   #topic;
-  input = el('input', {
-    type: 'text',
-    class: 'add',
-    autocomplete: 'off',
-    autocapitalize: 'off',
-    spellcheck: 'false',
-    'data-field': 'add',
-  });
+  input = exactField('input', { class: 'add', 'data-field': 'add' });
 
   /** @param {import('../element/controller.js').Context} context @param {HTMLElement} frame where Ctrl+Z is accepted @param {Receiver} imports */
   constructor({ actions, signal }, frame, imports) {
     this.#actions = actions;
     this.imports = imports;
     this.#choose = button('link', 'file', () => this.chooseFile(), signal);
-    this.#split = button('plain', 'split', () => this.#splitList(), signal);
+    this.#split = button('plain', 'split', () => this.#correct(this.#listed), signal);
+    this.#trim = button('link under', 'trim', () => this.#correct([this.#trimmed]), signal);
+    this.#space.append(' ', this.#trim);
     const type = (/** @type {string} */ text) => {
       this.input.value = text;
       this.input.focus();
@@ -85,11 +73,11 @@ export class Entry {
       ...this.#offer.elements,
       this.#file,
     );
-    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, imports.summary);
+    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, this.#space, imports.summary);
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
-      if (this.input.value !== '') this.enter(this.input.value);
+      if (this.input.value !== '') this.#submit(this.input.value);
     };
     const escape = (/** @type {KeyboardEvent} */ { key, isComposing }) => {
       if (key !== 'Escape' || isComposing) return;
@@ -106,8 +94,7 @@ export class Entry {
       const text = event.clipboardData?.getData('text/plain') ?? '';
       if (!isImport(text)) return;
       event.preventDefault();
-      // Lines cannot be appended to a table with named columns.
-      imports.receive(text, isTable(actions.report()) && !actions.isExample() ? {} : { into: 'list' });
+      imports.receive(text, { into: 'list' });
     };
     const openFile = () => {
       const [file] = this.#file.files ?? [];
@@ -126,33 +113,21 @@ export class Entry {
     acceptUndo(this.input, frame, actions, signal);
   }
 
-  /** Whether a typed key can join the keys: a generated table or an example without keys has no place for it. @param {Now['report']} report */
-  #canJoin = (report, line = this.input.value) =>
-    !isCompleteKey(line, report) && !isTable(report) && !report.keys.counted && report.keys.distinct > 0;
-
-  /** The text as a pattern or a key with its share, perhaps malformed; `null` for any other text. */
-  get #description() {
-    const line = this.input.value === '' ? null : this.#actions.parseLine(this.input.value);
-    return line && (line.kind !== 'key' || typeof line.share === 'number') ? line : null;
-  }
-
   /** @returns {import('./listing.js').Search} */
   get search() {
-    const [description, report] = [this.#description, this.#actions.report()];
-    const text = description ? (description.kind === 'key' ? description.name : '') : this.input.value;
-    if (!report) return { text, isKey: false, isLookup: false };
-    const current = this.imports.importer?.current;
-    const isFile = isTable(report) || Boolean(current?.name && current.table?.rowsRead);
-    const replacesPatterns = prefixesOf(report)
-      ? !isBare(text.replace(/[-_]$/, ''))
-      : isCompleteKey(text, report) && !report.settings.literalKeys;
+    const report = this.#actions.report();
+    if (!report) return { text: '', isKey: false, isLookup: false };
+    const { kind, line, key, issue } = classify(this.#actions, this.input.value);
+    const text = kind === 'pattern' || issue ? '' : kind === 'share' ? (key ?? '') : line;
+    const { effect } = this.#actions.decide({ kind: 'key', key });
+    // Under prefixes that are about to go, the key would be shown in the wrong slots.
+    const losesPrefixes = prefixesOf(report)?.every(({ isAssumed }) => isAssumed)
+      ? !isBare(key ?? '')
+      : report.settings.panel === 'redis' && effect === 'replace-example';
     // The key of a table's row is only a part of it.
-    const isRow = isTable(report) && text.includes(',');
-    return {
-      text,
-      isKey: !isRow && !replacesPatterns && !report.keys.counted,
-      isLookup: isFile && !this.#actions.isExample() && totalOf(report) > 0,
-    };
+    const isRow = hasColumns(report) && text.includes(',');
+    const isKey = kind !== 'refused' && !isRow && !losesPrefixes && !report.keys.counted;
+    return { text, isKey, isLookup: effect === 'look-up' };
   }
 
   /** Draws what is typed, and filters the list. */
@@ -171,61 +146,59 @@ export class Entry {
     if (issue) this.#actions.announce(issue);
   }
 
-  /** Adds a pattern or a key with its share, and clears the typed text; `false` if it is refused. @param {string} line @param {string} typed */
-  #describe(line, typed) {
-    const { report } = this.#actions.current();
-    const parsed = this.#actions.parseLine(line);
-    const further = isCompleteKey(line, report) ? ['redis.keys=literal'] : [];
-    const issue = parsed?.kind === 'invalid' ? parsed.issue : addRow(this.#actions, line, further);
-    if (!issue && this.input.value === typed) this.clear();
-    this.#showIssue(issue);
-    return !issue;
-  }
-
   /** Adds a suggested pattern, whose count the user types next. @param {string} pattern */
   addMany(pattern) {
     const isOffered = pattern === this.#like;
     // The button goes away.
     this.input.focus();
-    if (this.#describe(pattern, isOffered ? this.input.value : '')) this.awaitedPattern = pattern;
+    const input = classify(this.#actions, pattern, true);
+    if (enter(this.#actions, input) === 'refuse') return this.#showIssue(input.issue ?? '');
+    if (isOffered) this.clear();
+    this.awaitedPattern = pattern;
   }
 
   /** A pattern like the key that is being typed; empty if there is none to offer. */
   get #like() {
-    const [text, report] = [this.input.value, this.#actions.report()];
-    if (text === '' || !report || this.#description || needsClassifying(text) || this.#listed.length > 0) return '';
-    const takesPatterns = !isTable(report) && !report.keys.counted && report.settings.workload === '';
-    const isSearch = this.search.isLookup || (totalOf(report) > FEW && Boolean(this.#listing?.length));
-    return (takesPatterns || this.#actions.isExample()) && !isSearch ? (this.#actions.parseLine(text)?.like ?? '') : '';
+    const [actions, text] = [this.#actions, this.input.value];
+    if (classify(actions, text).kind !== 'key' || this.#listed.length > 0) return '';
+    const like = actions.parseLine(text)?.like ?? '';
+    const isSearch = this.search.isLookup || (this.#listing?.length && this.#listing.total > FEW);
+    return !isSearch && classify(actions, like, true).kind === 'pattern' ? like : '';
   }
 
-  /** Pins a known key. An unknown one is added, or only looked up if the keys are a file's. @param {string} text */
-  enter(text) {
-    if (this.#description) return void this.#submit(text, () => this.#describe(text, text));
-    const { report } = this.#actions.current();
-    const found = this.#actions.keys({ text, selection: '', first: [], from: 0, to: 0, columns: text.length });
-    const known = found?.known ?? null;
-    if (known !== null) {
-      this.#actions.keepPinned(`key:${known}`);
-      // Among many keys, the filter keeps the pinned one in sight.
-      if (totalOf(report) <= FEW) this.clear();
-      else this.#actions.draft('');
-    } else if (this.search.isLookup) {
-      const lookUp = () => this.#announceUnknown(text, found?.draft ?? null);
-      if (found?.length) lookUp();
-      else this.#submit(text, lookUp);
-    } else {
-      this.#submit(text, () => this.#add(text));
-      this.clear();
+  /** Text other than a key is imported as if it had been pasted. @param {string} line @param {'add'} [asked] */
+  async #submit(line, asked) {
+    const [actions, { imports }] = [this.#actions, this];
+    const { report } = actions.current();
+    let input = classify(actions, line);
+    // The next key may be typed while the reader loads.
+    if (input.kind === 'unread' && !this.search.isLookup) this.clear();
+    const clear = () => this.input.value === line && this.clear();
+    if (input.kind === 'unread' && (await imports.isKeys?.(line))) {
+      actions.current();
+      input = classify(actions, line, true);
     }
+    const isRow = asked && input.kind === 'key' && report.settings.columns.length > 1;
+    if (isRow) imports.run?.((importer) => importer.append(line, report.settings.columns));
+    const effect = isRow ? 'add' : enter(actions, { ...input, asked });
+    if (input.issue) {
+      this.input.value ||= line;
+      return this.#showIssue(input.issue);
+    }
+    if (effect === 'look-up') this.#announceUnknown(line);
+    // Among many keys, the filter keeps the pinned one in sight.
+    else if (effect === 'pin' && totalOf(report) > FEW) actions.draft('');
+    else if (effect !== 'refuse') clear();
+    if (['read', 'refuse'].includes(effect) && line.trim()) imports.receive(line);
     // The next key replaces what stays.
-    this.input.select();
+    if (this.input.value === line) this.input.select();
   }
 
-  /** @param {string} key @param {import('../pkg/copartition.js').ListedKey | null} draft */
-  #announceUnknown(key, draft) {
+  /** @param {string} key */
+  #announceUnknown(key) {
     const now = this.#now;
     if (!now) return;
+    const { draft } = this.#actions.keys({ text: key, selection: '', first: [], from: 0, to: 0, columns: 0 }) ?? {};
     const places = draft && this.search.isKey ? placeTexts(draft, columnsOf(now), now).join(', ') : '';
     const { words } = now;
     this.#actions.announce(
@@ -235,9 +208,7 @@ export class Entry {
 
   /** Adds the key that Enter only looks up. */
   addTyped() {
-    const line = this.input.value;
-    this.#submit(line, () => this.#add(line));
-    this.clear();
+    this.#submit(this.input.value, 'add');
     this.input.focus();
   }
 
@@ -248,48 +219,30 @@ export class Entry {
 
   /** The keys of a list that is being typed, or was just added as one key. */
   get #listed() {
-    if (!this.#now || isTable(this.#now.report) || this.#description) return [];
-    const [newest = ''] = this.#now.report.settings.workload ? [] : this.#now.state.scenario.typed;
-    return listedKeys(this.input.value || newest);
+    const line = this.input.value || this.#actions.lastTyped();
+    const keys = hasColumns(this.#actions.report()) ? [] : listedKeys(line);
+    return keys.length > 0 && classify(this.#actions, line).kind === 'key' ? keys : [];
   }
 
-  #splitList() {
-    const lines = this.#listed;
-    if (this.input.value !== '') this.#add(this.input.value);
-    this.#actions.send({ type: 'split', lines, keys: this.#actions.text() }, 'rows');
+  /** The line that was just added, without the spaces around its key; empty if it has none. */
+  get #trimmed() {
+    const line = this.input.value ? '' : this.#actions.lastTyped();
+    const key = this.#actions.parseLine(line)?.key ?? '';
+    return key === key.trim() || this.#listed.length > 0 ? '' : line.replace(key, () => key.trim());
+  }
+
+  /** Enters these lines instead of the one that is being typed, or was just added. @param {string[]} lines */
+  #correct(lines) {
+    (this.input.value === '' ? retype : enterAll)(this.#actions, lines);
     this.clear();
     this.input.focus();
-  }
-
-  /** Text other than a key is imported as if it had been pasted. @param {string} line @param {() => void} onKey */
-  async #submit(line, onKey) {
-    const { imports } = this;
-    const isUnclear = needsClassifying(line) && listedKeys(line).length === 0;
-    if (!isUnclear || (await isKeys(line, (text) => imports.detect(text)))) return onKey();
-    if (this.input.value === line) this.clear();
-    imports.receive(line);
-  }
-
-  /** @param {string} line */
-  #add(line) {
-    const { send, current, isExample, text, keepCommandKeys } = this.#actions;
-    const { report } = current();
-    keepCommandKeys();
-    if (isExample() && !this.#canJoin(report, line)) {
-      send({ type: 'adopt' }, 'rows');
-      send({ type: 'add', line, keys: text() }, 'rows');
-    } else if (isTable(report)) this.imports.run((importer) => importer.append(line, report.settings.columns));
-    else {
-      if (isCompleteKey(line, report) && !report.settings.literalKeys) this.#actions.edit('redis.keys', 'literal');
-      send({ type: 'add', line, keys: text() }, 'rows');
-    }
   }
 
   /** Opens the file dialog. @param {string} [topic] the topic that the file's records belong to */
   chooseFile(topic) {
     this.#topic = topic;
     this.#file.click();
-    this.imports.warmUp();
+    this.imports.warmUp?.();
   }
 
   /** @param {Now} now @param {boolean} isStart */
@@ -297,15 +250,15 @@ export class Entry {
     const { words } = now;
     [this.#now, this.#isStart] = [now, isStart];
     setText(this.#choose, words.text('data.file'));
-    setAttribute(this.input, 'aria-label', words.text(now.controls === 'playground' ? 'playground.input' : 'keys.add'));
+    setAttribute(this.input, 'aria-label', words.text(now.can.reader ? 'keys.add' : 'playground.input'));
     this.#showPlaceholder();
     this.imports.update(now);
   }
 
   #showPlaceholder() {
     if (!this.#now) return;
-    const { report, words, controls } = this.#now;
-    if (controls === 'playground') return setAttribute(this.input, 'placeholder', words.text('playground.input'));
+    const { report, words, can } = this.#now;
+    if (!can.reader) return setAttribute(this.input, 'placeholder', words.text('playground.input'));
     const find = this.#isNarrow ? 'page.input.short' : 'page.input.find';
     // A phone's header has no room to say what the page is for.
     const add = this.#isNarrow ? 'page.input.purpose' : 'page.input';
@@ -316,20 +269,15 @@ export class Entry {
     setAttribute(this.input, 'placeholder', words.text(showsHint ? hint : usual));
   }
 
-  /** What Enter does. @param {import('./listing.js').Listing} listing @param {Now} now */
-  #hintId({ known, draft, total }, { state, report }) {
-    const { text, isLookup } = this.search;
+  /** What Enter does, or else what the input is for. @param {import('./listing.js').Listing} listing @param {Now} now */
+  #hintId({ total }, { report }) {
     if (this.#isStart) return 'page.hint.start';
-    const kind = this.#description?.kind;
-    if (kind === 'invalid') return 'page.hint.own';
-    if (kind && state.scenario.example) return 'page.hint.replace';
-    if (kind) return kind === 'key' ? 'page.hint.share' : 'page.hint.pattern';
-    if (text === '' && isDescribed(report)) return 'page.hint.busy';
-    if (known !== null) return known === report.settings.pin ? 'page.hint.pinned' : 'page.hint.pin';
-    if (text === '' && (isLookup || (total > FEW && !state.scenario.example))) return 'page.hint.search';
-    if (isLookup) return 'page.hint.unknown';
-    if (state.scenario.example) return this.#canJoin(report) ? 'page.hint.example' : 'page.hint.new';
-    return draft ? 'page.hint.enter' : 'page.hint.own';
+    if (this.input.value !== '') return hintOf(this.#actions, classify(this.#actions, this.input.value));
+    if (isDescribed(report)) return 'page.hint.busy';
+    const { effect } = this.#actions.decide({ kind: 'key' });
+    if (effect === 'join') return 'page.hint.example';
+    if (effect === 'replace-example') return 'page.hint.new';
+    return effect === 'look-up' || total > FEW ? 'page.hint.search' : 'page.hint.own';
   }
 
   /** Says what the list has found for the text. @param {import('./listing.js').Listing} listing @param {Now} now */
@@ -340,12 +288,15 @@ export class Entry {
     const hasHelp = example ? typed.length > 0 : !this.#isStart && !this.search.isLookup && !now.report.observed;
     this.#offer.update(like, hasHelp, words);
     // Tab goes from the input to the offer.
-    this.#choose.hidden = like !== '' || now.controls === 'playground';
+    this.#choose.hidden = like !== '' || !now.can.reader;
     setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
     const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
     this.#places.update(key ?? null, columnsOf(now), now);
     const n = this.#listed.length;
     this.#split.hidden = n === 0;
     setText(this.#split, words.text('page.split', { n }));
+    this.#space.hidden = this.#trimmed === '';
+    setText(this.#spaceNote, this.#space.hidden ? '' : words.text('page.space'));
+    setText(this.#trim, words.text('page.trim'));
   }
 }

@@ -1,8 +1,7 @@
-// Gives the scenario the keys or records of an import, and opens the panel that suits them.
+// Gives the scenario the keys or records of an import.
 
-import { isAssumed } from '../base/origin.js';
+import { bytesOf } from '../base/fields.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
-import { isPlain } from './import.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./import.js').Import} Import */
@@ -14,63 +13,39 @@ export function topicsIn(actions) {
   return report ? topicsOf(report) : [];
 }
 
-/** A panel that the host page has set stays. @param {Actions} actions @param {string | null} panel */
+/** A panel that the host page has set stays. @param {Actions} actions @param {string} panel */
 function open(actions, panel) {
-  if (panel && !actions.hasPanelAttribute()) actions.edit('panel', panel);
+  if (!actions.hasPanelAttribute()) actions.edit('panel', panel);
 }
 
-/**
- * The panel for keys that are about to be applied; `null` keeps the open one. A guessed key is shown in Load, where it can
- * be changed. So are weights and candidate keys, if they are the first keys of a single topic and no question has been chosen.
- * @param {Actions} actions @param {Read} next
- */
-function panelFor(actions, { isRedis, key, extra, shape, table }) {
-  const report = actions.report();
-  const isReread = key !== undefined;
-  if (!report || isReread) return null;
-  if (isRedis) return 'redis';
-  const { panel, topics, join } = report.settings;
-  if (table.isKeyGuessed && panel !== 'redis') return 'load';
-  const isSingle = topics === 1 || (topics === 2 && join === 'none' && isAssumed(report, 'b'));
-  const isFirst = actions.isExample() || (report.keys.distinct === 0 && isSingle);
-  const isAboutLoad = typeof shape.proposal.weight === 'number' || Boolean(extra?.length || table.candidates.length);
-  return panel === 'mapping' && isFirst && isAboutLoad && !table.seen ? 'load' : null;
+/** @param {Read} next @returns {import('../state/decide.js').Input} */
+function classified({ name, isRedis, extra, shape: { columns, header, proposal }, table }) {
+  const counted = columns[0].name.startsWith('v1:') ? columns[0].name : '';
+  const [isWeighted, isGuessed] = [typeof proposal.weight === 'number', table.isKeyGuessed && !counted];
+  const facts = { isFile: name !== '', isScan: isRedis, isGuessed, format: table.keyFormat };
+  if (table.seen || counted) return { ...facts, kind: 'records', counted };
+  const isTable = columns.length > (isWeighted && !header ? 2 : 1) || extra?.length || table.candidates.length;
+  return { ...facts, kind: isTable ? 'table' : 'list', isWeighted };
 }
 
-/** Applies pasted text as typed lines. @param {Actions} actions @param {Read} next @param {string} text @param {boolean} appends */
-export function applyLines(actions, next, text, appends) {
-  const lines = text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n');
-  const panel = panelFor(actions, next);
-  if (appends) actions.keepCommandKeys();
-  const keys = appends ? actions.text() : null;
-  actions.send({ type: 'paste-lines', lines, keys, isPlain: isPlain(next, next.shape) }, 'rows');
-  open(actions, panel);
-  Object.assign(next, { isLines: true, previous: actions.report() });
+/** Applies pasted text as typed lines. @param {Actions} actions @param {Read} next @param {string} text */
+export function applyLines(actions, next, text) {
+  const bytes = bytesOf(text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n'));
+  const joined = actions.take({ ...classified(next), kind: 'list', isGuessed: false, bytes, asked: next.asked });
+  Object.assign(next, { joined, key: '', previous: actions.report() });
 }
 
 /** @param {Actions} actions @param {Read} next @param {Uint8Array} bytes its table, with the candidates that are counted @param {boolean} hasCandidates */
 export function applyTable(actions, next, bytes, hasCandidates) {
-  const { shape, table } = next;
+  const { shape, joined: earlier } = next;
   const [place] = shape.proposal.columns;
   // A topic without a key column uses the first.
   const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
-  const [previous, isOwn, hasRecords] = [actions.report(), !actions.isExample(), table.seen !== undefined];
-  const counted = shape.columns[0].name.startsWith('v1:') ? shape.columns[0].name : '';
-  const panel = counted ? null : panelFor(actions, next);
-  actions.send(
-    {
-      type: 'paste-table',
-      table: bytes,
-      key: key === next.key && !hasCandidates ? null : key,
-      format: table.keyFormat,
-      hasRecords,
-      counted,
-      isPlain: !hasRecords && !counted && isPlain(next, shape),
-    },
-    'rows',
-  );
-  open(actions, panel);
-  Object.assign(next, { key, previous, fingerprint: undefined });
+  const [previous, isOwn, isReread] = [actions.current().report, !actions.isExample(), next.key !== undefined];
+  const column = key === next.key && !hasCandidates ? null : key;
+  const asked = isReread ? (earlier ? 'add' : 'replace') : next.asked;
+  const joined = actions.take({ ...classified(next), bytes, column, isReread, asked }, { earlier });
+  Object.assign(next, { joined, key, previous, fingerprint: undefined });
   // An example gives way to one topic. A second sample may be another topic's or belong with the first, so the user is asked.
   const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a ? null : 'a'));
   if (topic) assignRecords(actions, next, topic);

@@ -80,7 +80,6 @@ export function withOptions(last, changes, extra) {
     earlier: undefined,
     failure: undefined,
     unrecognised: undefined,
-    isLines: false,
   };
 }
 

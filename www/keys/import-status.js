@@ -43,13 +43,7 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   const values = { subject, n: count, other: Object.values(alternative[0] ?? {})[0] ?? '' };
   const choice = (/** @type {object[]} */ settings, /** @type {string} */ id) =>
     settings.length > 0
-      ? [
-          button(
-            settings === confirm ? 'confirm' : 'reread',
-            words.text(id, values),
-            JSON.stringify(Object.assign({}, ...settings)),
-          ),
-        ]
+      ? [button('reread', words.text(id, values), JSON.stringify(Object.assign({}, ...settings)))]
       : [];
   return el(
     'p',
@@ -152,7 +146,6 @@ export class ImportStatus {
     const { act } = pressed.dataset;
     if (act === 'lines') this.importer.reread({ form: 'raw' });
     else if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
-    else if (act === 'confirm') this.importer.confirm(JSON.parse(pressed.value));
     else if (act === 'assign') this.importer.assign(pressed.value);
     else if (act === 'assign-new') this.importer.assignToNewTopic();
     else if (act === 'combine') this.importer.combine();
@@ -219,13 +212,12 @@ export class ImportStatus {
   }
 
   /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Words} words */
-  #sourceParts({ shape, table, isLines }, name, line, words) {
+  #sourceParts({ shape, table, joined }, name, line, words) {
     const isRead = Boolean(shape && table?.rowsRead);
     const status = el('span', { class: 'said hidden', role: 'status' }, isRead ? line : '');
     if (!isRead) return [status];
     const title = `${words.text('import.review')}. ${line}`;
-    // Pasted lines may have joined other keys.
-    const count = isLines ? '' : words.text('import.keys', { n: this.#keyCount }, this.#keyCount);
+    const count = joined?.length ? '' : words.text('import.keys', { n: this.#keyCount }, this.#keyCount);
     return [
       status,
       el('button', { type: 'button', class: 'link under', 'data-act': 'review', title }, name),

@@ -21,7 +21,8 @@
  * @property {boolean} [isSheet]
  * @property {boolean} [mayBeRedis] whether to offer the Redis tab for them
  * @property {boolean} [isRedis] whether the keys look like Redis keys
- * @property {boolean} [isLines] whether the text became typed lines, perhaps after others
+ * @property {'replace'} [asked] set for a paste over the editor's text
+ * @property {Uint8Array | null} [joined] the keys that it was added to
  * @property {number[]} [extra] the columns that the user keeps in the same rows as the key
  * @property {number[]} [added] the columns that the user added to the candidate keys
  * @property {import('./candidates.js').CandidateColumns} [candidates] absent if the rows keep further columns
@@ -50,10 +51,6 @@ export function isTyped(text, { form, header, columns, proposal }, { banners, no
   if (/[,\t](?! *[\d.]+ *$)/m.test(text)) return false;
   return form === 'lines' || (['comma', 'tab'].includes(form) && columns.length === 2 && proposal.weight === 1);
 }
-
-/** Whether an import is only a list of Kafka keys, which says nothing about topics. @param {Import} next @param {Shape} shape */
-export const isPlain = ({ isRedis }, { columns, proposal }) =>
-  !isRedis && columns.length === 1 && typeof proposal.weight !== 'number';
 
 /** Whether two samples have the same layout, with one record on each line. @param {Import} one @param {Import} other */
 export function canCombine(one, other) {

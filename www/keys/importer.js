@@ -88,6 +88,7 @@ export class Importer {
       blob: isText ? new Blob([source]) : source,
       name: source instanceof File ? source.name : '',
       options: {},
+      asked: into === 'editor' ? 'replace' : undefined,
       topic: topicsIn(this.#actions).find(({ id }) => id === topic),
     };
     const earlier = this.current;
@@ -120,12 +121,12 @@ export class Importer {
       const read = await this.#read(next, signal);
       const { shape, table } = read;
       if (earlier?.topic && earlier.table?.seen && canCombine(earlier, next)) next.earlier = earlier;
-      if (!isText || !into || found.extracted !== undefined || !isTyped(source, shape, table))
+      if (!isText || table.seen || table.keyFormat || found.extracted !== undefined || !isTyped(source, shape, table))
         return this.#apply(read, signal);
-      applyLines(this.#actions, read, source, into === 'list');
+      applyLines(this.#actions, read, source);
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
-      if ((table.warnings.length === 0 && !next.mayBeRedis) || isMixed) this.#import = null;
+      if ((into && table.warnings.length === 0 && !next.mayBeRedis) || isMixed) this.#import = null;
     });
     return isText ? this.#actions.pending(done) : done;
   }
@@ -142,16 +143,16 @@ export class Importer {
     signal.throwIfAborted();
     if (!all?.needsChanges) return false;
     this.#recordings.set(all.bytes, text);
-    this.#actions.send({ type: 'paste-recording', recording: all.bytes, keepsKeys: this.#hasRedisKeys }, 'link');
+    this.#actions.take({ kind: 'recording', bytes: all.bytes }, { field: 'link' });
     this.#import = null;
     return true;
   }
 
   /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
-  reread(changes, extra) {
+  async reread(changes, extra) {
     if (!this.#import) return;
     const next = withOptions(this.#import, changes, extra);
-    this.#run(next, async (signal) => this.#apply(await this.#read(next, signal), signal));
+    await this.#run(next, async (signal) => this.#apply(await this.#read(next, signal), signal));
   }
 
   /** Counts a column as a further candidate key. @param {number} place */
@@ -163,13 +164,6 @@ export class Importer {
     current.candidates.add(place);
     this.#countCandidates(current);
     this.#onChange();
-  }
-
-  /** Confirms the current reading. @param {Options} setting */
-  confirm(setting) {
-    // Reading again would drop the keys that the lines were appended to.
-    if (this.#import?.isLines) this.clear();
-    else this.reread(setting);
   }
 
   /** Takes the text of a table that is being edited: CSV with a header. @param {string} text */
@@ -285,10 +279,6 @@ export class Importer {
 
   get #isOnRedis() {
     return this.#actions.report()?.settings.panel === 'redis';
-  }
-
-  get #hasRedisKeys() {
-    return this.#isOnRedis && !this.#actions.isExample() && Boolean(this.#actions.report()?.keys.distinct);
   }
 
   /** Runs one job, cancelling the one before. @param {Import} next @param {(signal: AbortSignal) => Promise<void>} work */

@@ -81,6 +81,12 @@ export class Imports {
     return (await this.#load()).detect(text);
   }
 
+  /** Whether a text is keys. If the reader cannot be loaded, it is not taken for any. @param {string} text */
+  async isKeys(text) {
+    const found = await this.detect(text).catch(() => null);
+    return found !== null && ['keys', 'redis-keys', 'records'].includes(found.kind) && found.extracted === undefined;
+  }
+
   /** The link or figure that a text is, if any. @param {string} text */
   figureIn(text) {
     const { presets, full } = this.#actions;

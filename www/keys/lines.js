@@ -1,12 +1,10 @@
 // Takes pasted text without the reader, for a playground: each line is a key, and any other line stays out of the scenario.
 
+import { bytesOf } from '../base/fields.js';
 import { el, patch } from '../ui/dom.js';
-import { isImport, isTable } from './entry.js';
+import { enterAll, isLeftOut } from './enter.js';
 import { FEW } from './listing.js';
-import { isNoListItem, listedKeys } from './typed.js';
-
-/** @param {string} line */
-const isKey = (line) => !isNoListItem(line) && !isImport(line);
+import { listedKeys } from './typed.js';
 
 /** @param {string} text */
 function linesOf(text) {
@@ -15,47 +13,35 @@ function linesOf(text) {
   return listed.length > 0 ? listed : lines;
 }
 
+/** A few keys act as typed. Returns the number of lines that were left out. @param {import('../element/actions.js').Actions} actions @param {string} text */
+export function pasteLines(actions, text) {
+  const lines = linesOf(text);
+  const keys = lines.filter((line) => !isLeftOut(actions, line));
+  const skipped = lines.length - keys.length;
+  actions.current();
+  const replaces = actions.decide({ kind: 'list' }).effect === 'replace';
+  if (keys.length <= (replaces ? 0 : FEW)) return skipped + enterAll(actions, keys);
+  actions.take({ kind: 'list', bytes: bytesOf(keys.join('\n')) });
+  return skipped;
+}
+
 export class Lines {
   #actions;
-  #entry;
   /** @type {import('../element/now.js').Now | null} */
   #now = null;
   /** The number of lines that were last left out. */
   #skipped = 0;
   summary = el('p', { class: 'skipped-lines', role: 'status' });
-  /** @type {undefined} */
-  importer;
 
-  /** @param {import('../element/actions.js').Actions} actions @param {() => import('./entry.js').Entry} entry */
-  constructor(actions, entry) {
+  /** @param {import('../element/actions.js').Actions} actions */
+  constructor(actions) {
     this.#actions = actions;
-    this.#entry = entry;
   }
 
-  /** @param {string} text */
-  async detect(text) {
-    return { kind: isKey(text) ? 'keys' : 'unrecognised' };
-  }
-
-  /** A few keys join the author's, as typed ones do. A longer list replaces an example or a table. @param {unknown} text */
+  /** @param {unknown} text */
   async receive(text) {
-    const [lines, entry] = [linesOf(String(text)), this.#entry()];
-    const keys = lines.filter(isKey);
-    const replaces = isTable(this.#actions.current().report);
-    if (keys.length > (replaces ? 0 : FEW)) {
-      const current = replaces ? null : this.#actions.text();
-      this.#actions.send({ type: 'paste-lines', lines: keys.join('\n'), keys: current, isPlain: true }, 'rows');
-    } else for (const key of keys) entry.enter(key);
-    if (lines.length === 1 && keys.length === 0) entry.input.value ||= lines[0];
-    this.#skip(lines.length - keys.length);
+    this.#skip(pasteLines(this.#actions, String(text)));
   }
-
-  /** A row cannot be added to a table without the reader. */
-  async run() {
-    this.#skip(1);
-  }
-
-  warmUp() {}
 
   clear() {
     this.#skip(0);

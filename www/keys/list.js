@@ -1,6 +1,7 @@
 // The keys in the sidebar: the one being typed, the typed ones, then the heaviest; and the switch to their text.
 
 import { shownIn } from '../base/pointer.js';
+import { hasColumns } from '../base/table.js';
 import { prefixesOf } from '../base/prefixes.js';
 import { showsSlots } from '../base/settings.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
@@ -9,7 +10,6 @@ import { keyNode } from '../ui/said.js';
 import { isDescribed } from './describe.js';
 import { DescribedList } from './described.js';
 import { KeyEditor } from './editor.js';
-import { isTable } from './entry.js';
 import { Listbox } from './listbox.js';
 import { FEW, listingOf } from './listing.js';
 import { columnsOf } from './places.js';
@@ -35,7 +35,7 @@ const MIN_CHARACTERS = 12;
 /** Whether the bars of an example or a long list can be dragged. @param {Now} now */
 function canWeigh({ report, preview }) {
   const { keys, settings } = report;
-  const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || isTable(report);
+  const isDerived = settings.workload !== '' || settings.a.salt + settings.b.salt > 0 || hasColumns(report);
   const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
   return !preview && !isDerived && !isCommand && !isDescribed(report) && keys.distinct <= MAX_WEIGHABLE;
 }
@@ -137,9 +137,9 @@ export class KeyList {
     signal.addEventListener('abort', () => resized.disconnect());
   }
 
-  /** What takes the focus from a row that goes away. A playground has no editor. */
+  /** What takes the focus from a row that goes away. */
   get #fallback() {
-    return this.#now?.controls === 'playground' ? this.#entry.input : this.#edit;
+    return this.#now?.can.reader ? this.#edit : this.#entry.input;
   }
 
   #clearSelection() {
@@ -247,8 +247,7 @@ export class KeyList {
     setText(this.#edit, words.text(this.isEditing ? 'page.done' : 'page.edit'));
     this.#side.hidden = !preview || this.isEditing;
     setText(this.#side, words.text(preview?.isBefore ? 'page.preview.keysBefore' : 'page.preview.keysAfter'));
-    this.#edit.hidden =
-      now.controls === 'playground' || !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
+    this.#edit.hidden = !now.can.reader || !this.#side.hidden || (!this.#chip.hidden && listing.length > 0);
   }
 
   /** @param {Listing} listing @param {Now} now @param {boolean} isSplit @param {OwnRows | null} own */
@@ -318,9 +317,10 @@ export class KeyList {
   }
 
   /** Offers to add a key that Enter only looks up. @param {Listing} listing @param {Now} now */
-  #showAdd({ known, draft }, { words }) {
+  #showAdd({ known, draft }, { report, words, can }) {
     const { text, isLookup } = this.#entry.search;
-    this.#add.hidden = !isLookup || text === '' || known !== null;
+    const needsReader = report.settings.columns.length > 1 && !can.reader;
+    this.#add.hidden = !isLookup || needsReader || text === '' || known !== null;
     const [before, after] = words.text('list.add').split('{key}');
     patch(this.#add, this.#add.hidden ? [] : [before, keyNode(draft?.labels[0] ?? text), after]);
   }

@@ -1,18 +1,33 @@
-// Classifies typed lines as pasted text is classified, so that a command or a credential does not become a key.
-
-/** @typedef {(text: string) => Promise<{kind: string, extracted?: unknown}>} Detect */
+// Tells keys from other typed text, so that a command or a credential does not become a key.
 
 /** Spaces, a command, an assignment, a label or a URL with credentials. Anything else is a key, and needs no reader. */
 const MAY_BE_OTHER = /(\S+ +){2}\S|^([A-Z]{3,}|auth) \S|[^=]=[^=]|: |":|:\/\/\S*[@:]|CROSSSLOT/;
-/** A directive with a password, such as `requirepass`, in any case and with any spacing. */
-const PASSWORD = /(pass|auth)["']?\s+\S/i;
 /** A command or directive with one argument, a call, or a command without arguments. In a list, these are keys. */
 const MAY_BE_REDIS = /^\s*([a-z][a-z.-]+|[A-Z][A-Z.]+)\s+\S|\d> |\.\w+\(["'[]|^(FLUSH(ALL|DB)|DBSIZE)$/;
 /** Only this many characters are tested. */
 const TESTED = 2000;
 
+/** A tool with its arguments, a command after a prompt, or a URL with a password. */
+const TOOL_OR_URL = /^\W*(\S*\/)?((redis|valkey)-cli|kcat|kafkacat|rpk|kafka-[\w.-]+) +\S|\d\]?> \S|:\/\/[^\s/]*:\S*@/;
+/** The name in `name=value`, `name: value` or `--name value`, and the first of several words. */
+const NAME = /[\w.-]+(?=["']?\s*(=|:\s|:["'])\s*\S)|(^[\s"']*|\s--)[\w.-]+(?=["']?\s+\S)/g;
+const CREDENTIAL =
+  /\b((require)?pass|(pg)?password|passwd|passphrase|pwd|(master|primary)?auth|authorization|bearer|secret|token|credentials?|jaas|(api|access|private) ?key)\b/i;
+
+/** Whether a value's name has a credential's word in it. Names are split at punctuation and case. @param {string} text */
+const hasCredential = (text) =>
+  (text.slice(0, TESTED).match(NAME) ?? []).some((name) =>
+    CREDENTIAL.test(name.replace(/([a-z])(?=[A-Z])|([A-Z])(?=[A-Z][a-z])/g, '$& ').replace(/[^a-z]+/gi, ' ')),
+  );
+
+/** Whether text is more than one typed key: several lines, JSON, or several columns. @param {string} text */
+export const isImport = (text) => /[\r\n]|^(\{\s*"|\[\s*["'{])|^[^",\t]*([,\t][^",\t]*){2}/.test(text.trim());
+
+/** Whether a line is a credential or a call of a tool. @param {string} line */
+export const isSensitive = (line) => hasCredential(line) || TOOL_OR_URL.test(line.slice(0, TESTED));
+
 /** @param {string} text */
-export const isNoListItem = (text) => [MAY_BE_OTHER, PASSWORD].some((pattern) => pattern.test(text.slice(0, TESTED)));
+const isNoListItem = (text) => MAY_BE_OTHER.test(text.slice(0, TESTED)) || isSensitive(text);
 
 /** @param {string} text */
 export const needsClassifying = (text) => isNoListItem(text) || MAY_BE_REDIS.test(text.slice(0, TESTED));
@@ -26,13 +41,4 @@ export function listedKeys(line) {
   const hasWeight = keys.length === 2 && /, *[\d.]+ *$/.test(line);
   const isList = keys.length > 1 && !hasWeight && !/["[\]=]|\('/.test(line) && !keys.some(isNoListItem);
   return isList ? keys : [];
-}
-
-/**
- * Whether a text is keys. If the reader cannot be loaded, it is not taken for any.
- * @param {string} text @param {Detect} detect
- */
-export async function isKeys(text, detect) {
-  const found = await detect(text).catch(() => null);
-  return found !== null && ['keys', 'redis-keys', 'records'].includes(found.kind) && found.extracted === undefined;
 }

@@ -34,7 +34,7 @@ export function acceptUndo(input, frame, actions, signal) {
     if (event.inputType.startsWith('history') && event.target !== activeElement) event.preventDefault();
   };
   // Safari does not focus a clicked button.
-  const area = actions.isPage() ? document.documentElement : frame;
+  const area = actions.can().document ? document.documentElement : frame;
   area.addEventListener('keydown', moveInHistory, { signal, capture: true });
   frame.addEventListener('beforeinput', keepFocus, { signal });
 }

@@ -1,5 +1,6 @@
 // What a lesson gives to those in the room and after it: a code for their phones, a sheet, and the code that puts it into an article.
 
+import { capabilitiesOf } from '../base/capabilities.js';
 import { siteOf } from '../share/address.js';
 import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
@@ -40,7 +41,7 @@ export class Handout {
 
   /** Only the full page opens the link in its address. */
   get #address() {
-    return publicAddress(this.#host.controls === 'all' && this.#host.matches('body > main > :only-child'));
+    return publicAddress(capabilitiesOf(this.#host).document);
   }
 
   /** @param {Partial<import('./place.js').Place>} to */

@@ -2,6 +2,7 @@
 //
 // Where one is stands in the link alone (place.js): what is done writes another link, and `show` follows it.
 
+import { capabilitiesOf } from '../base/capabilities.js';
 import { choices } from '../base/engine.js';
 import { linkField, valueOf } from '../base/fields.js';
 import { style } from '../base/files.js';
@@ -121,7 +122,7 @@ export class Lesson {
   }
 
   get #isWhole() {
-    return this.#context.host.controls === 'all';
+    return capabilitiesOf(this.#context.host).tools;
   }
 
   get #showsJoin() {

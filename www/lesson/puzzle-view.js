@@ -1,7 +1,7 @@
 // What a puzzle shows: its goals as they stand, the settings, and all tries on one scale.
 
 import { written } from '../base/paths.js';
-import { el, sign } from '../ui/dom.js';
+import { el, exactField, sign } from '../ui/dom.js';
 import { figure, filled } from './asked.js';
 import { button } from './button.js';
 import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
@@ -59,7 +59,7 @@ function control(attempt, setting, index) {
   const input = options
     ? el('select', attributes, ...options)
     : from === undefined
-      ? el('textarea', { ...attributes, rows: 2, spellcheck: 'false' }, value)
+      ? exactField('textarea', { ...attributes, rows: 2 }, value)
       : el('input', { ...attributes, type: 'range', min: from, max: to ?? from, value });
   const label = el('label', { for: id }, step.puzzle.names[name]);
   const output = el('output', { for: id }, from === undefined ? '' : value);

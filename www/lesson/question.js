@@ -1,7 +1,7 @@
 // The pages of a step with a question. The question and its answer take the same room.
 
 import { choices } from '../ui/choices.js';
-import { el, sign } from '../ui/dom.js';
+import { el, exactField, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { button } from './button.js';
 import { explanation, marked } from './prose.js';
@@ -58,7 +58,6 @@ function heldGuess({ question, guess, choices: options, words }) {
 
 /** The rule and the states to try, which appear with the answer. In one column they replace the question. @param {Now} now */
 function found({ rule, question, assumed, inputs, states, current, words }) {
-  const typed = { type: 'text', autocomplete: 'off', spellcheck: 'false', maxlength: MAX_TYPED_LENGTH };
   const listed = states.filter(
     ({ change, page, isGuess }) => !page && !isGuess && inputs.every((input) => input.change !== change),
   );
@@ -72,7 +71,12 @@ function found({ rule, question, assumed, inputs, states, current, words }) {
     el('p', { class: 'take' }, rule || question),
     el('p', { class: 'assumes' }, assumed),
     ...inputs.map(({ change, label, text }) =>
-      el('label', { class: 'typed' }, label, el('input', { ...typed, 'data-types': change, value: text })),
+      el(
+        'label',
+        { class: 'typed' },
+        label,
+        exactField('input', { maxlength: MAX_TYPED_LENGTH, 'data-types': change, value: text }),
+      ),
     ),
     el('div', { ...group, hidden: segments.length < 2 }, ...segments),
     el('p', { class: 'explanation' }, ...nodes(current?.why ?? [])),

@@ -1,5 +1,6 @@
 // The keys of a lesson: those that a remote sends, numbers for guesses, and a blank screen.
 
+import { capabilitiesOf } from '../base/capabilities.js';
 import { isShortcut } from '../figure/keyboard.js';
 
 /** What a remote, and a hand on the keyboard, lead on with. */
@@ -30,7 +31,7 @@ export class Remote {
     if (TYPED.includes(kind) && !OF_REMOTES.includes(event.key)) return;
     if (PRESSED.includes(kind) && event.key === ' ') return;
     // In an article only a number is the lesson's, and only there.
-    const isWhole = this.#host.controls === 'all';
+    const isWhole = capabilitiesOf(this.#host).tools;
     if (!isWhole && !event.composedPath().includes(this.#host)) return;
     if (this.#act(event.key, isWhole)) event.preventDefault();
   }

@@ -4,7 +4,7 @@ import { fieldNames, linkField, splitLink, withoutFields } from '../base/fields.
 import { offeredFields } from '../base/form.js';
 import { fromFragment } from '../base/link.js';
 import { changedFields, settingOf, settingsText } from '../base/settings.js';
-import { el, setAttribute, setText } from '../ui/dom.js';
+import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
 import { flaws, stepOf } from './course.js';
 import { FormField, action } from './form-field.js';
@@ -56,7 +56,7 @@ export class StepEditor {
     this.#onEdit = onEdit;
     const fields = (this.#fields = Object.fromEntries([
       ...TEXTS.map((name) => [name, this.#field(name, el('input', { type: 'text' }))]),
-      ...LISTS.map((name) => [name, this.#field(name, el('textarea', { rows: 3, spellcheck: 'false' }))]),
+      ...LISTS.map((name) => [name, this.#field(name, exactField('textarea', { rows: 3 }))]),
     ]));
     this.#remove = action(onRemove);
     chart.compact = true;

@@ -54,9 +54,9 @@ export class ChangeBar {
 }
 
 /** The way to the replay of this resize, on the full page; nothing if no key moves. @param {import('../element/now.js').Now} now */
-export function resizeLink({ report: { answer, change }, words, controls }) {
+export function resizeLink({ report: { answer, change }, words, can }) {
   const grows = change !== null && change.held.settings.a.partitions < change.held.settings.b.partitions;
-  if (!grows || answer.id !== 'keys-move' || controls !== 'all') return null;
+  if (!grows || answer.id !== 'keys-move' || !can.tools) return null;
   const set = JSON.stringify([['story', 'resize'], ['panel', 'records']]);
   return el('p', {}, el('button', { type: 'button', class: 'plain', 'data-set': set }, words.text('records.watch')));
 }

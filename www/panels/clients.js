@@ -16,7 +16,7 @@ const [LINES, LETTERS] = [6, 90];
 /** What most clients answer; a figure in an article has no room for it. @param {Now} now */
 export function answers(now) {
   const { trace } = now.report;
-  return trace && !trace.slot && trace.clients.length > 0 && now.controls === 'all' ? clientTable(trace, now, true) : null;
+  return trace && !trace.slot && trace.clients.length > 0 && now.can.tools ? clientTable(trace, now, true) : null;
 }
 
 /** The same key on every client, and where any two of them agree. @param {Now} now */

@@ -50,8 +50,8 @@ export class LoadBar {
 }
 
 /** The options in the engine's order, each with its skew and its cost. @param {import('../element/now.js').Now} now */
-export function ways({ report: { load, settings }, words, table, controls }) {
-  const said = controls === 'all' ? table('load-ways') : undefined;
+export function ways({ report: { load, settings }, words, table, can }) {
+  const said = can.tools ? table('load-ways') : undefined;
   if (!said) return null;
   const column = said.columns.findIndex(({ id }) => id === 'ratio');
   const ratios = said.rows.map(({ values }) => Number(values?.[column]) || 0);

@@ -33,8 +33,8 @@ export function producer(now) {
 }
 
 /** A button per topic that opens its file of records. @param {Now} now */
-function files({ report, words, controls }) {
-  if (controls !== 'all') return [];
+function files({ report, words, can }) {
+  if (!can.tools) return [];
   const label = words.text('import.openFor');
   const buttons = topicsOf(report).map(({ id, name }) => el('button', { type: 'button', class: 'plain', 'data-file-for': id, 'aria-label': `${label} ${name}` }, name));
   return [el('p', { class: 'topicfiles' }, label, ...buttons)];

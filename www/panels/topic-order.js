@@ -1,12 +1,9 @@
 // Adds, removes and reorders a scenario's topics.
 
-import { pickFields, topicIndex, topicOf } from '../base/fields.js';
+import { pickFields, topicId, topicIndex, topicOf } from '../base/fields.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('../base/engine.js').Report} Report */
-
-/** The prefix of the link fields of the topic at a position. @param {number} index */
-const topicId = (index) => ['a', 'b'][index] ?? `t${index + 1}`;
 
 /** Every topic of a report, in link order; the report groups them by set. @param {Report} report @returns {{id: string, name: string, partitions: number, client: string, format: string}[]} */
 export function topicsOf({ topics, settings }) {
@@ -47,7 +44,11 @@ export function addTopic(actions, kind = 'keyed') {
   while (names.includes(`topic-${number}`)) number += 1;
   const isCopied = (/** @type {string} */ name) => topicOf(name) === 'a' && !['a', 'a.seen', 'a.name'].includes(name);
   const copied = pickFields(link, isCopied).map((field) => field.slice('a'.length));
-  const settingsOfTopic = [`=${settings.a.partitions}`, `.name=topic-${number}`, ...copied].map((field) => id + field);
+  // After *New*, 6 vs 8 is one action away.
+  const isUntouched = count === 2 && settings.assumed.includes('a') && settings.a.partitions === 6;
+  const settingsOfTopic = [`=${isUntouched ? 8 : settings.a.partitions}`, `.name=topic-${number}`, ...copied].map(
+    (field) => id + field,
+  );
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
   const join = count === 2 ? [`join=${kind}`] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');

@@ -92,7 +92,7 @@ function joinKind(context, edit) {
   let join;
   const element = el('div');
   const update = (/** @type {Now} */ now) => {
-    element.hidden = now.controls === 'all' || now.report.settings.topics === 1;
+    element.hidden = now.can.tools || now.report.settings.topics === 1;
     if (element.hidden) return;
     if (!join) {
       join = new JoinSelect(context, edit);
@@ -109,10 +109,10 @@ function commands(id, { actions, signal }, { menu, refocus }) {
   /** @param {string} act @param {string} word @param {() => void} run @returns {Content} */
   const command = (act, word, run) => {
     const element = button('item', act, () => (menu.close(), refocus(), run()), signal);
-    const update = (/** @type {Now} */ { report, words, controls }) => {
+    const update = (/** @type {Now} */ { report, words, can }) => {
       setText(element, words.text(word, { topic: topicById(report, id).name }));
       // A figure cannot add a topic, so it removes none.
-      element.hidden = report.settings.topics === 1 || (controls !== 'all' && act.startsWith('remove'));
+      element.hidden = report.settings.topics === 1 || (!can.tools && act.startsWith('remove'));
     };
     return { element, update };
   };

@@ -11,8 +11,7 @@ export function steps(now) {
   const { trace, settings } = now.report;
   if (!trace) return el('div');
   // The documented heights of other embeds have room only for boxes.
-  if (!now.captioned && now.controls !== 'all')
-    return trace.slot ? slotBoxes(trace.slot, now) : forkedBoxes(trace, now);
+  if (!now.captioned && !now.can.tools) return trace.slot ? slotBoxes(trace.slot, now) : forkedBoxes(trace, now);
   if (trace.slot) return slotFigure(trace.slot, now);
   if (trace.view === 'route') return routeFigure(trace, now);
   const hash = hashFigure(trace, now);

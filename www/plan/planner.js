@@ -109,12 +109,12 @@ export class Planner {
 
   /** @param {Now} now @param {(field: string) => string} issue */
   update(now, issue) {
-    const { report, said, table, controls } = now;
+    const { report, said, table, can } = now;
     this.player.update(now);
     if (!report.plan) return;
     this.#updateControls(now, report.plan, issue);
     const ids =
-      report.settings.panel === 'plan' && controls === 'all' && report.missing.length === 0
+      report.settings.panel === 'plan' && can.tools && report.missing.length === 0
         ? ['plan-comparison', 'plan-options']
         : [];
     const tables = ids.flatMap((id) => table(id) ?? []).filter(({ rows }) => rows.length > 0);
@@ -136,7 +136,7 @@ export class Planner {
   }
 
   /** @param {Now} now @param {NonNullable<Now['report']['plan']>} plan @param {(field: string) => string} issue */
-  #updateControls({ report, words, draft, offers, controls }, plan, issue) {
+  #updateControls({ report, words, draft, offers, can }, plan, issue) {
     const { rows } = this;
     const { settings } = report;
     const isLag = settings.panel === 'lag';
@@ -184,6 +184,6 @@ export class Planner {
       setText(this.#hints[field], isAssumed ? input.title : '');
     }
     setText(this.play, words.text('plan.play'));
-    this.play.hidden = isLag || controls !== 'all' || plan.capacityShare === null;
+    this.play.hidden = isLag || !can.tools || plan.capacityShare === null;
   }
 }

@@ -1,7 +1,7 @@
 // The choices of a replay: its story, the store or the rollout, and a key of the reader's own.
 
 import { Choice } from '../ui/controls.js';
-import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { el, exactField, patch, setAttribute, setText } from '../ui/dom.js';
 
 /** @typedef {import('../pkg/copartition.js').RecordsReport} Records */
 
@@ -12,7 +12,7 @@ export class Bar {
   #store;
   #rollout;
   #label = el('span', { 'aria-hidden': 'true' });
-  #key = el('input', { type: 'text', autocomplete: 'off', spellcheck: 'false', 'data-field': 'pin' });
+  #key = exactField('input', { 'data-field': 'pin' });
   #form = el('form', {}, this.#key);
 
   /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */

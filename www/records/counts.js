@@ -34,7 +34,7 @@ export class Counts {
       // A group with rebalances has no single size.
       if (id === 'members') return settings.steps === '';
       // The page has the partition counts in its topic bar.
-      return now.controls !== 'all' && (story === 'join' || id === of);
+      return !now.can.tools && (story === 'join' || id === of);
     };
     const ids = steps > 0 || answer.id === 'no-growth' ? FIELDS[story].filter(applies) : [];
     // Moving a field would take its focus, so within a story fields are only hidden.

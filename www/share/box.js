@@ -102,7 +102,7 @@ export class ShareBox {
     for (const [id, head] of Object.entries(this.heads)) {
       setText(head, say(`head.${id}`));
       // The page's Share menu comes before any second-level heading.
-      setAttribute(head, 'aria-level', now.controls === 'all' ? 2 : null);
+      setAttribute(head, 'aria-level', now.can.tools ? 2 : null);
     }
     for (const [id, button] of Object.entries(this.buttons)) setText(button, say(id));
     const contents = disclosure(now);
@@ -119,7 +119,7 @@ export class ShareBox {
     this.animation.hidden = charts.length === 0 || isAlone();
     this.buttons.gif.disabled = story === null;
     setText(this.story, say(`story.${story?.kind ?? 'none'}`));
-    this.lesson.hidden = now.controls !== 'all' || !report.linkComplete || report.missing.length > 0;
+    this.lesson.hidden = !now.can.tools || !report.linkComplete || report.missing.length > 0;
     offer(this.chart, charts, say('chart'));
     offer(this.table, now.said.tables.map((id) => ({ id, title: plain(now.table(id)?.caption ?? []) })), say('head.table'));
     const file = offlineFile();

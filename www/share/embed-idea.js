@@ -1,7 +1,8 @@
 // Chooses the one control of a captioned figure, the values that it lists, and the link fields that it needs.
 
+import { MAIN_PANELS } from '../base/capabilities.js';
 import { linkField, valueOf } from '../base/fields.js';
-import { MAIN_PANELS, effectiveFields, offeredFields } from '../base/form.js';
+import { effectiveFields, offeredFields } from '../base/form.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', legend?: '', heading?: string, controls?: string}} Attributes */

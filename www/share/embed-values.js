@@ -3,7 +3,7 @@
 import { CONTROLS } from '../base/field-table.js';
 import { settingOf } from '../base/settings.js';
 import { freshId } from '../ui/controls.js';
-import { el } from '../ui/dom.js';
+import { el, exactField } from '../ui/dom.js';
 import { MAX_STATES } from './embed-idea.js';
 
 /** @typedef {import('./share.js').Shown} Shown */
@@ -23,7 +23,7 @@ function groupsOf(field, now, choices) {
 
 /** @param {string[]} initial @param {Shown} now @returns {Editor} */
 function numbers(initial, { words }) {
-  const input = el('input', { type: 'text', autocomplete: 'off', 'aria-label': words.text('embed.values') });
+  const input = exactField('input', { 'aria-label': words.text('embed.values') });
   input.value = initial.join(', ');
   const plain = (/** @type {string} */ number) => number.replace(/^0+(?=\d)/, '');
   return { inputs: [input], values: () => (input.value.match(/[^\s,;|]+/g) ?? []).map(plain) };

@@ -7,6 +7,7 @@ import {
   hasField,
   linkField,
   listOf,
+  topicId,
   topicIndex,
   topicOf,
   valueOf,
@@ -35,7 +36,7 @@ import { settledPairing } from './pairing.js';
 /**
  * @typedef {object} Example
  * @property {string} id the preset that it started from; empty if that is unknown
- * @property {string[]} edited the fields that the user has set in it
+ * @property {string[]} linked the fields that its link chose; none for a preset
  */
 /**
  * @typedef {object} Figure The form of a pasted figure, with which the embed dialog starts.
@@ -51,10 +52,11 @@ import { settledPairing } from './pairing.js';
  * @property {Data} data
  * @property {string} [clientIds] those of pasted consumers, which no link or export has
  * @property {string[]} typed the lines that the user added one by one, newest first
- * @property {boolean} hasTypedKeys whether the keys were typed in the page, and came from no file or link
+ * @property {'link' | 'typed' | 'file'} source where the keys came from; a paste counts as typed, and an edited file as a link
+ * @property {string} statedFormat the key format that binary keys set, and that goes with them
+ * @property {string[]} edited the fields that the user has set
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
- * @property {boolean} hasSpareTopic whether topic B came from *New*, and not from the user
  * @property {{side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
  * @property {import('./pairing.js').Pairing} pairing
  * @property {import('../base/link.js').Found['issue']} issue what was wrong with the link's compressed form
@@ -79,10 +81,11 @@ export const fromLink = (link, beside = null) => ({
   drafts: beside?.texts ?? [],
   data: { rows: beside?.rows ?? null },
   typed: [],
-  hasTypedKeys: false,
+  source: 'link',
+  statedFormat: '',
+  edited: [],
   aside: null,
   example: undefined,
-  hasSpareTopic: false,
   detect: null,
   pairing: hasField(link, ['pair']) ? 'chosen' : 'open',
   issue: null,
@@ -102,6 +105,16 @@ export const withFields = (scenario, fields) => ({
   issue: null,
 });
 
+/** @param {Scenario} scenario @param {string[]} fields @returns {Scenario} */
+export const without = (scenario, fields) => ({
+  ...scenario,
+  link: withoutFields(scenario.link, fields),
+  drafts: scenario.drafts.filter(([field]) => !fields.includes(field)),
+});
+
+/** Lets a replay choose its own step again: the pinned key's lookup, or the first miss. @param {Scenario} scenario */
+export const rewound = (scenario) => without(scenario, [STEP]);
+
 /** Appends fields that are already encoded. @param {Scenario} scenario @param {string} text @returns {Scenario} */
 export function withLinkText(scenario, text) {
   const names = fieldNames(text);
@@ -114,8 +127,7 @@ export function withPreferencesOf(scenario, source) {
   const [own, wanted] = [scenario, source].map((one) => PREFERENCES.map((field) => valueOf(linkOf(one), field)));
   if (own.join() === wanted.join()) return scenario;
   const fields = PREFERENCES.flatMap((field, index) => (wanted[index] ? [linkField(field, wanted[index])] : []));
-  const link = withoutFields(scenario.link, PREFERENCES);
-  const drafts = scenario.drafts.filter(([field]) => !PREFERENCES.includes(field));
+  const { link, drafts } = without(scenario, PREFERENCES);
   return { ...scenario, link: [link, ...fields].join('&'), drafts };
 }
 
@@ -143,33 +155,20 @@ export function edited(scenario, field, text) {
 export function withKeys(scenario, keys) {
   const [a, b, , ...others] = partsOf(scenario.data.rows);
   const rows = together([a, b, typeof keys === 'string' ? bytesOf(keys) : keys, ...others]);
-  const next = { ...scenario, data: { ...scenario.data, rows }, issue: null };
+  const source = scenario.source === 'file' ? 'link' : scenario.source;
+  const next = { ...scenario, data: { ...scenario.data, rows }, source, issue: null };
   return valueOf(linkOf(scenario), 'workload') === '' ? next : withFields(next, [['workload', '']]);
 }
 
-/** @param {string} field */
-const isRecords = (field) => field.endsWith('.seen');
-
-/** Drops the records of every topic, which describe keys that are being replaced. @param {Scenario} scenario @returns {Scenario} */
+/** Drops the records and the recorded hash tags, which describe keys that are being replaced. @param {Scenario} scenario @returns {Scenario} */
 export function withoutRecords(scenario) {
   const [, , rows] = partsOf(scenario.data.rows);
-  return {
-    ...scenario,
-    link: withoutFields(scenario.link, isRecords),
-    drafts: scenario.drafts.filter(([field]) => !isRecords(field)),
-    data: rows === scenario.data.rows ? scenario.data : { ...scenario.data, rows },
-  };
+  const fields = ['redis.linked', ...fieldNames(linkOf(scenario)).filter((field) => field.endsWith('.seen'))];
+  return { ...without(scenario, fields), data: { ...scenario.data, rows } };
 }
 
 /** The link fields that describe keys on top of the literal ones. */
-const DESCRIPTION = ['patterns', 'shares'];
-
-/** Drops the patterns and shares, when all keys are being replaced. @param {Scenario} scenario @returns {Scenario} */
-export const withoutDescription = (scenario) => ({
-  ...scenario,
-  link: withoutFields(scenario.link, DESCRIPTION),
-  drafts: scenario.drafts.filter(([field]) => !DESCRIPTION.includes(field)),
-});
+export const DESCRIPTION = ['patterns', 'shares'];
 
 /** Gives a topic its records, or takes them away. @param {Scenario} scenario @param {string} topic @param {Uint8Array | null} records @returns {Scenario} */
 export function withRecords(scenario, topic, records) {
@@ -185,7 +184,7 @@ export function withRecords(scenario, topic, records) {
  */
 export function withWorkload(scenario, workload, keys) {
   const isOn = workload !== '';
-  const next = withFields(isOn ? withoutDescription(scenario) : scenario, [['workload', workload]]);
+  const next = withFields(isOn ? without(scenario, DESCRIPTION) : scenario, [['workload', workload]]);
   if (isOn === (valueOf(linkOf(scenario), 'workload') !== '')) return next;
   return { ...next, data: { rows: isOn ? null : scenario.aside }, aside: isOn ? (scenario.data.rows ?? keys) : null };
 }
@@ -195,7 +194,7 @@ function renamed(field, order) {
   const topic = topicOf(field);
   if (topic === '') return [field];
   const index = order.indexOf(topicIndex(topic));
-  return index < 0 ? [] : [(['a', 'b'][index] ?? `t${index + 1}`) + field.slice(topic.length)];
+  return index < 0 ? [] : [topicId(index) + field.slice(topic.length)];
 }
 
 /**
@@ -208,18 +207,19 @@ export function rearranged(scenario, link, order) {
   const records = [seenA, seenB, ...others];
   const [a, b = null, ...rest] = order.map((index) => records[index] ?? null);
   const { example } = scenario;
+  const moved = (/** @type {string[]} */ fields) => fields.flatMap((field) => renamed(field, order));
   return {
     ...scenario,
     link,
-    example: example && { ...example, edited: example.edited.flatMap((field) => renamed(field, order)) },
-    hasSpareTopic: false,
+    edited: moved(scenario.edited),
+    example: example && { ...example, linked: moved(example.linked) },
     data: records.some(Boolean) ? { rows: together([a, b, rows, ...rest]) } : scenario.data,
     drafts: scenario.drafts.filter(([field]) => topicOf(field) === ''),
   };
 }
 
 /** A typed line's key, without its weight. @param {string} line */
-export const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '').trim();
+export const keyOf = (line) => line.replace(/[,\t] *[\d.]+ *$/, '');
 
 /** The keys as they were typed; `null` if they came from a link or a file. @param {Scenario} scenario */
 export function typedKeys({ data }) {
@@ -236,7 +236,8 @@ function exampleOf({ link, settings }, presets) {
   const preset =
     presets.find((one) => fieldsOf(one.link) === fieldsOf(link)) ??
     presets.find((one) => settingsOf(one.link) === settingsOf(link));
-  return { id: preset?.id ?? '', edited: [] };
+  const linked = preset ? [] : fieldNames(link).filter((field) => !settings.assumed.includes(field));
+  return { id: preset?.id ?? '', linked };
 }
 
 /**

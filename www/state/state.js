@@ -2,7 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
-import { withPrefixes } from './prefixes.js';
+import { withGuessedReading } from './prefixes.js';
 import {
   EMPTY,
   PREFERENCES,
@@ -28,6 +28,12 @@ import {
  * @property {{field: string, at: number, isOpen: boolean} | null} step the latest undo step; open until the engine has answered
  */
 /**
+ * @typedef {object} Circumstances
+ * @property {number} [at] the time in milliseconds
+ * @property {boolean} [continues] whether the change is a part of the latest undo step
+ * @property {import('../base/capabilities.js').Capabilities} [can]
+ */
+/**
  * @typedef {(Change
  *   | {type: 'restore', scenario: Scenario}
  *   | {type: 'revert', scenario: Scenario}
@@ -38,9 +44,8 @@ import {
  *   | {type: 'pair', link: string, order: number[]}
  *   | {type: 'seek', step: number}
  *   | {type: 'lesson', link: string}
- *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & {at?: number, isPage?: boolean, isPlayground?: boolean}} Action
- * `at` is the time in milliseconds. `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
- * `isPage` says that the element is the full page, which gives bare ids their prefixes. With `isPlayground`, the author's keys count as typed.
+ *   | {type: 'apply' | 'close' | 'undo' | 'redo'}) & Circumstances} Action
+ * `restore` is a link from outside, and `revert` abandons a change that cannot be computed.
  * `pair` is the page's own choice of two topics to compare, and no undo step.
  * `extend` adds candidate key columns to an imported table, wherever the history has it.
  */
@@ -79,16 +84,18 @@ function commit(state, scenario, field, at) {
   return { scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
 }
 
-/** @param {State} state @param {Change & {at?: number, isPage?: boolean, isPlayground?: boolean}} change @returns {State} */
+/** @param {State} state @param {Change & Circumstances} change @returns {State} */
 function change(state, change) {
   const next = changed(active(state), change);
   if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario: next } };
-  const before = change.isPlayground ? { ...state.scenario, hasTypedKeys: true } : state.scenario;
-  const scenario = change.isPage ? withPrefixes(before, next, change) : next;
+  const isTab = valueOf(linkOf(next), 'panel') !== valueOf(linkOf(state.scenario), 'panel');
+  const isKeys = next.data !== state.scenario.data || change.type === 'describe';
+  const can = (isTab || isKeys) && change.type !== 'open' ? change.can : undefined;
+  const scenario = can?.keyList ? withGuessedReading(state.scenario, next, can) : next;
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
-  if (change.type === 'describe' && change.continues && state.step)
+  if (change.continues && state.step)
     return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);
-  const isTyping = change.type === 'type' || change.type === 'weigh';
+  const isTyping = change.type === 'type' || change.type === 'amend';
   const field = isTyping ? 'rows' : change.type === 'edit' && change.field !== 'panel' ? change.field : '';
   return commit(state, scenario, field, change.at ?? 0);
 }

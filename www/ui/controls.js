@@ -1,7 +1,7 @@
 // Controls for one field each. They keep what was typed, and show the field's issue beside it.
 
 import { copy } from './copy.js';
-import { el, setAttribute, setText } from './dom.js';
+import { el, exactField, setAttribute, setText } from './dom.js';
 import { enterAt, oneStop } from './one-stop.js';
 
 /** @typedef {(field: string, text: string) => void} Edit */
@@ -207,13 +207,7 @@ export class TextField {
    */
   constructor(field, edit, signal) {
     this.issue = new IssueText();
-    this.input = el('input', {
-      type: 'text',
-      autocomplete: 'off',
-      spellcheck: 'false',
-      'data-field': field,
-      'aria-describedby': this.issue.element.id,
-    });
+    this.input = exactField('input', { 'data-field': field, 'aria-describedby': this.issue.element.id });
     this.input.addEventListener('input', () => edit(field, this.input.value), { signal });
     settleOnBlur(this.input, signal);
   }
@@ -250,7 +244,7 @@ export class TextArea {
    */
   constructor(field, edit, signal) {
     this.issue = new IssueText();
-    this.input = el('textarea', { rows: 2, spellcheck: 'false', autocomplete: 'off', 'data-field': field, 'aria-describedby': this.issue.element.id });
+    this.input = exactField('textarea', { rows: 2, 'data-field': field, 'aria-describedby': this.issue.element.id });
     const take = () => {
       this.#held = null;
       edit(field, this.input.value);

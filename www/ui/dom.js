@@ -18,6 +18,18 @@ export function el(tag, attributes = {}, ...children) {
 }
 
 /**
+ * A field for a key, prefix or command, which the browser must not correct or capitalize.
+ * @template {'input' | 'textarea'} T
+ * @param {T} tag
+ * @param {Parameters<typeof el>[1]} attributes
+ * @param {...string} text
+ */
+export function exactField(tag, attributes, ...text) {
+  const exact = { autocomplete: 'off', autocorrect: 'off', autocapitalize: 'off', spellcheck: 'false' };
+  return el(tag, { type: tag === 'input' ? 'text' : null, ...exact, ...attributes }, ...text);
+}
+
+/**
  * Sets text only where it differs, so that nothing is laid out in vain.
  * @param {Element | Text} element
  * @param {string} text

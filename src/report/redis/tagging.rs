@@ -67,6 +67,9 @@ pub struct TaggingReport {
     pub families: Vec<FamilyRow>,
     /// The number of further rows.
     pub more_families: u32,
+    /// Whether `redis.tags` has a tag to add or remove.
+    #[serde(skip)]
+    pub(crate) can_rename: bool,
     /// Whether the user has picked a part. Otherwise the grouping is a guess.
     #[serde(skip)]
     pub(crate) is_picked: bool,
@@ -176,6 +179,7 @@ pub(super) struct WhatIf {
     today: Rc<Renamed>,
     replay: Option<Replay>,
     is_on: bool,
+    can_rename: bool,
     pub rename: Rename,
 }
 
@@ -200,10 +204,9 @@ impl WhatIf {
         };
         let is_on = options.is_on.unwrap_or(are_tagged);
         let selector = options.part.map_or_else(|| Selector::Families(Arc::clone(&plan)), Selector::Part);
+        let adds_tags = options.part.map_or(plan.adds_tags(), |part| part != Part::Tag);
         let rename = match (is_on, are_tagged) {
-            (true, _) if options.part.map_or(plan.adds_tags(), |part| part != Part::Tag) => {
-                Rename::Tag(selector.clone())
-            }
+            (true, _) if adds_tags => Rename::Tag(selector.clone()),
             (false, true) => Rename::Untag,
             _ => Rename::Keep,
         };
@@ -213,7 +216,17 @@ impl WhatIf {
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
         let replay =
             scenario.recording().map(|recording| Replay::of(recording, rows, &plan, &rename, budget)).transpose()?;
-        Ok(Some(Self { plan, listing, groups, renamed, today, replay, is_on, rename }))
+        Ok(Some(Self {
+            plan,
+            listing,
+            groups,
+            renamed,
+            today,
+            replay,
+            is_on,
+            can_rename: adds_tags || are_tagged,
+            rename,
+        }))
     }
 
     /// The slots of the keys under their new names.
@@ -255,6 +268,7 @@ impl WhatIf {
             rows: groups.listed.iter().copied().map(group).collect(),
             families: listing.as_ref().map(|listing| listing.report(rows, groups, owners, &group)).unwrap_or_default(),
             more_families: listing.as_ref().map_or(0, |listing| listing.more),
+            can_rename: self.can_rename && (self.rename == Rename::Keep || renamed.changed > 0),
             is_picked: picked.is_some() || plan.has_choice(),
             is_other_part: part != preselected || plan.has_choice(),
             retagged: renamed.retagged,

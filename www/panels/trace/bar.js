@@ -15,7 +15,6 @@ const VIEWS = { hash: 'trace.view.hash', route: 'trace.view.route', slot: 'trace
 function keyField(field, edit, signal) {
   const [text, name] = [new TextField(field, edit, signal), el('span')];
   const element = el('label', {}, name, text.input, text.issue.element);
-  text.input.autocapitalize = 'off';
   /** @param {Now} now @param {string} label @param {string} fallback the key that applies while the field is empty */
   const update = ({ report, words }, label, fallback) => {
     setText(name, label);

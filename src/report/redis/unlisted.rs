@@ -1,0 +1,38 @@
+//! A command whose keys are not in the key list. The headline is about the command, so the page charts its keys instead of the list's.
+
+use alloc::{string::String, vec::Vec};
+
+use super::Rename;
+use crate::{
+    report::Report,
+    scenario::{Redis, Scenario, link, table::search::Match},
+};
+
+impl Report {
+    /// A scenario with only the keys of the user's commands, under the names in the headline; `None` if the list has them.
+    pub(crate) fn unlisted_command(&self, scenario: &Scenario) -> Option<Scenario> {
+        let is_headline = scenario.evaluates_command() && self.observations().is_none();
+        let text = scenario.redis.command.as_ref().filter(|_| is_headline)?;
+        // Under patterns, the list has ids instead of Redis keys.
+        let is_listed = |key| scenario.has_literal_keys() && scenario.rows.search(key, 0).contains(&Match::Whole);
+        let keys = scenario.keys_of(text);
+        if keys.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())).all(is_listed) {
+            return None;
+        }
+        let rename = self.redis.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
+        let command = rename.in_commands(text, scenario.redis.server);
+        let (mut alone, _) = link::read("v1:origin=own&topics=1&rows=&panel=redis", None);
+        alone.rows = scenario.keys_of(&command).into();
+        alone.redis = Redis { command: Some(command), ..scenario.redis.clone() };
+        alone.view.slots = scenario.view.slots;
+        Some(alone)
+    }
+
+    /// The user's commands without their hash tags; `None` unless tags put their keys in one slot.
+    pub(crate) fn untagged_command(&self, Scenario { redis, .. }: &Scenario) -> Option<String> {
+        let command = &self.redis.command;
+        let is_tagged = !command.spans_slots() && command.keys.iter().any(|key| !key.before.is_empty());
+        let text = Rename::Untag.in_commands(redis.command.as_ref().filter(|_| is_tagged)?, redis.server);
+        Some(String::from_utf8_lossy(&text).lines().map(str::trim_end).collect::<Vec<_>>().join("\n"))
+    }
+}

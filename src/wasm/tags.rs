@@ -1,0 +1,52 @@
+//! What the page's hash-tag switch acts on.
+
+use alloc::string::String;
+
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::{JsError, wasm_bindgen};
+
+use super::{Language, View};
+
+/// What the switch needs besides the report.
+#[derive(Serialize, Tsify)]
+#[tsify(missing_as_null)]
+#[serde(rename_all = "camelCase")]
+pub struct TagTarget {
+    /// Whether it rewrites the command, rather than renaming the listed keys.
+    is_command: bool,
+    /// That command without its hash tags, if it has them.
+    untagged: Option<String>,
+    /// Why it can rename nothing; empty if it can.
+    note: String,
+}
+
+#[wasm_bindgen]
+impl View {
+    /// Whether the slot chart has the keys of a command instead of the listed ones.
+    #[wasm_bindgen(getter, js_name = chartsCommand)]
+    pub fn charts_command(&self) -> bool {
+        self.command.is_some()
+    }
+
+    /// What the hash-tag switch acts on.
+    #[wasm_bindgen(js_name = tagTarget)]
+    pub fn tag_target(&self, language: &Language) -> Result<Ts<TagTarget>, JsError> {
+        let redis = &self.report.redis;
+        // New names for the list apply to the command too.
+        let is_command = self.charts_command() && redis.what_if().is_none();
+        let untagged = self.report.untagged_command(&self.scenario).filter(|_| is_command);
+        let note = if is_command {
+            let reason = if redis.command.spans_slots() { "page.tags.noFix" } else { "page.tags.oneSlot" };
+            (untagged.is_none() && redis.command.mended.is_none()).then_some(reason)
+        } else {
+            redis.tagging.as_ref().filter(|tagging| !tagging.can_rename).map(|tagging| match tagging.groups {
+                _ if tagging.split > 0 || tagging.question().is_some() => "page.tags.choose",
+                0 => "page.tags.unrelated",
+                _ => "page.tags.together",
+            })
+        };
+        let note = note.map(|id| language.0.text(id)).unwrap_or_default();
+        TagTarget { is_command, untagged, note }.into_ts().map_err(JsError::from)
+    }
+}

@@ -1,0 +1,230 @@
+// Random sequences of input, edits, tabs and Undo. What must stay is read from the reports, not from the code that decides.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { valueOf } from '../../www/base/fields.js';
+import { classify, hintOf } from '../../www/keys/enter.js';
+import { addTopic, topicsOf } from '../../www/panels/topic-order.js';
+import { update } from '../../www/state/state.js';
+import { Page, presets } from './page.mjs';
+
+const [SEQUENCES, STEPS] = [1000, 6];
+
+/** How to read each field that a link or the user may choose, and a value for it. */
+const FIELDS = {
+  a: [({ a }) => a.partitions, '20'],
+  b: [({ b }) => b.partitions, '24'],
+  'a.client': [({ a }) => a.client, 'kafkajs-1'],
+  'b.client': [({ b }) => b.client, 'sarama-hash'],
+  'a.name': [({ a }) => a.name, 'clicks'],
+  'a.format': [({ a }) => a.format, 'avro-string'],
+  'a.salted': [({ a }) => a.salted, 'hot'],
+  join: [({ join }) => join, 'none'],
+  assignor: [({ assignor }) => assignor, 'roundrobin'],
+  tags: [(_, link) => valueOf(link, 'tags'), 'on'],
+  'redis.a': [(_, link) => valueOf(link, 'redis.a'), 'sess:<key>'],
+};
+const OF_SECOND_TOPIC = ['b', 'b.client', 'join'];
+
+const linked = (chosen, rest = '', attributes = {}) => ({
+  link: `v1:${chosen.map((field) => `${field}=${FIELDS[field][1]}`).join('&')}${rest}`,
+  chosen,
+  attributes,
+});
+const PLAYGROUND = { controls: 'playground' };
+const STARTS = [
+  presets.map(({ link }) => ({ link })),
+  [
+    linked(['a', 'b', 'b.client']),
+    linked(['a', 'a.name', 'a.format', 'a.salted', 'assignor']),
+    linked(['redis.a', 'tags'], '&panel=redis'),
+    linked(['b', 'join'], '&rows=mango;kiwi'),
+    linked(['a'], '', { panel: 'mapping' }),
+  ],
+  [{ isNew: true }],
+  [
+    linked([], '', PLAYGROUND),
+    linked(['redis.a'], '&panel=redis', PLAYGROUND),
+    linked(['a', 'b.client'], '&origin=own&rows=mango;kiwi', PLAYGROUND),
+  ],
+];
+
+/** Typed lines, with the keys that each stands for. */
+const LINES = [
+  ...['alice', 'alice ', 'BBCA', 'user:42', 'New York City', 'tenant=7'].map((line) => ({ line, keys: [line] })),
+  { line: 'birch,3', keys: ['birch'] },
+  { line: '"a,b"', keys: ['a,b'] },
+  { line: 't-<1..2>', keys: ['t-1', 't-2'] },
+  { line: 'globex,40%', keys: ['globex'], isWeighted: true },
+  { line: 'initech,140%', keys: [] },
+];
+const LISTS = [
+  { text: 'oak\nelm\n', keys: ['oak', 'elm'] },
+  { text: 'fir,70\nash,30\n', keys: ['fir', 'ash'], isWeighted: true },
+  { text: 'yew, box, fig', keys: ['yew', 'box', 'fig'] },
+];
+const scan = [1, 2, 3, 4].flatMap((id) => [`user:${id}:cart`, `user:${id}:profile`, `session:${id}`]);
+const IMPORTS = [
+  ...LISTS,
+  ...LISTS.map((list) => ({ ...list, isFile: true })),
+  { text: '["pine","teak"]', keys: ['pine', 'teak'] },
+  { text: 'key,count\nacme,9\numbrella,1\n', keys: ['acme', 'umbrella'], isTable: true },
+  { text: scan.join('\n'), keys: scan, isScan: true },
+];
+
+function snapshot({ session: { report }, state: { scenario }, actions }) {
+  const { rows } = actions.keys({ text: '', selection: '', first: [], from: 0, to: 60, columns: 0 });
+  const keys = new Map(rows.map(({ row }) => [row.key?.replaceAll('·', ' '), row.id]));
+  return { report, settings: report.settings, scenario, keys, isExample: Boolean(scenario.example) };
+}
+
+/** Rule 1, with the exceptions of the guide's table. */
+function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed }) {
+  const topics = ({ report }) => topicsOf(report).map(({ partitions, client }) => [partitions, client]);
+  const hasChosenTopic = [...OF_SECOND_TOPIC, 'topics'].some((field) => chosen.has(field));
+  const keepsOne = input.isTable && before.isExample && !hasChosenTopic;
+  assert.deepEqual(topics(after), topics(before).slice(0, keepsOne ? 1 : undefined));
+  if (after.settings.topics > 1) assert.equal(after.settings.join, before.settings.join);
+  const others = ({ report, settings }) => [
+    report.consumers.members,
+    report.redis.masters.length,
+    settings.assignor,
+    valueOf(report.link, 'tags'),
+  ];
+  assert.deepEqual(others(after), others(before));
+  const isFirst = before.isExample || before.keys.size === 0;
+  const isNew = isFirst && !before.isExample && before.settings.topics === 1;
+  const opensLoad = input.isTable ? before.isExample || isNew : input.isWeighted && isNew;
+  let { panel } = before.settings;
+  if (!isPanelFixed && input.isScan && isFirst) panel = 'redis';
+  if (!isPanelFixed && opensLoad && panel === 'mapping') panel = 'load';
+  assert.equal(after.settings.panel, panel);
+  if (chosen.has('redis.a') && !input.isScan && !keepsOne)
+    assert.equal(after.settings.literalKeys, before.settings.literalKeys);
+}
+
+/** Rule 2. */
+function assertChosenStay({ settings, report }, { chosen, edited, hadExampleKeys }) {
+  for (const [field, [read, value]] of Object.entries(FIELDS))
+    if (chosen.has(field)) assert.equal(String(read(settings, report.link)), value, field);
+  if (settings.isOwn && hadExampleKeys) assert.equal(settings.assumed.includes('a'), !edited.has('a'));
+}
+
+function assertListed({ keys, settings }, wanted) {
+  // A salt gives keys other names.
+  if (settings.a.salt === 0) for (const key of wanted) assert.ok(keys.has(key), `${key} is listed`);
+}
+
+function assertHintHolds(hint, before, after, { keys }) {
+  const isAdded = () => {
+    assertListed(after, [...before.keys.keys(), ...keys]);
+    assert.equal(after.isExample, before.isExample);
+  };
+  const isPinned = () => {
+    assert.equal(after.report.keys.rows.find(({ id }) => id === after.settings.pin).key, keys[0].replace(/ $/, '·'));
+    assert.deepEqual(after.keys, before.keys);
+  };
+  const isUnchanged = () => assert.deepEqual(after.scenario, before.scenario);
+  const isReplaced = () => {
+    const typed = before.scenario.typed.flatMap(
+      (line) => LINES.find((one) => one.line === line)?.keys ?? line.split(',')[0],
+    );
+    assert.deepEqual([before.isExample, after.isExample], [true, false]);
+    assert.deepEqual(new Set(after.keys.keys()), new Set([...typed, ...keys]));
+  };
+  const checks = {
+    enter: isAdded,
+    pattern: isAdded,
+    share: isAdded,
+    pin: isPinned,
+    pinned: isUnchanged,
+    unknown: isUnchanged,
+    refused: isUnchanged,
+    replace: isReplaced,
+  };
+  checks[hint]();
+}
+
+/** Each takes a step, and returns its input if it has one. */
+const ACTS = {
+  type({ page, one, log, hints }, before) {
+    const input = log(one(LINES));
+    const line = classify(page.actions, input.line, page.actions.can().reader);
+    const hint = hintOf(page.actions, line).replace('page.hint.', '');
+    hints.add(hint);
+    assertHintHolds(hint, before, snapshot(page.type(input.line)), input);
+    return input;
+  },
+  async paste({ page, one, log }, before) {
+    const input = log(one(page.actions.can().reader ? IMPORTS : LISTS));
+    await page.paste(input.isFile ? new File([input.text], 'keys.txt') : input.text, one([{}, { into: 'list' }]));
+    const typed = LINES.filter(({ line }) => before.scenario.typed.includes(line)).flatMap(({ keys }) => keys);
+    const staying = input.isTable ? [] : before.isExample ? typed : input.isFile ? [] : before.keys.keys();
+    assertListed(snapshot(page), [...staying, ...input.keys]);
+    return input;
+  },
+  edit({ page, one, log, model }, { settings }) {
+    const field = log(
+      one(Object.keys(FIELDS).filter((name) => settings.topics > 1 || !OF_SECOND_TOPIC.includes(name))),
+    );
+    page.actions.edit(field, FIELDS[field][1]);
+    for (const fields of [model.chosen, model.edited]) fields.add(field);
+  },
+  tab({ page, one, log, model }) {
+    if (!model.isPanelFixed) page.actions.edit('panel', log(one(['mapping', 'alignment', 'load', 'redis'])));
+  },
+  addTopic({ page, log, model }, { settings }) {
+    if (settings.topics > 1) return;
+    addTopic(page.actions);
+    model.chosen.add(log('topics'));
+  },
+};
+
+async function play(run) {
+  const { page, one, log } = run;
+  const history = [];
+  for (let step = 0; step < STEPS; step += 1) {
+    const [before, model, depth] = [snapshot(page), structuredClone(run.model), page.state.past.length];
+    const input = await ACTS[one(['type', 'type', 'paste', ...Object.keys(ACTS)])](run, before);
+    const after = snapshot(input ? page : page.do());
+    if (input) assertOnlyKeysChanged(before, after, input, run.model);
+    assertChosenStay(after, run.model);
+    if (page.state.past.length === depth) {
+      assert.deepEqual(after.scenario, before.scenario);
+      continue;
+    }
+    history.push({ before, model });
+    assert.deepEqual(update(page.state, { type: 'undo' }).scenario, before.scenario);
+    while (history.length > 0 && one([true, false, false, false, false])) {
+      const earlier = history.pop();
+      assert.deepEqual(snapshot(page.do({ type: log('undo') })), earlier.before);
+      run.model = earlier.model;
+    }
+  }
+}
+
+test('input changes only the keys, as its hint says, and Undo takes it back', async () => {
+  let word = 1;
+  const one = (all) => all[(((word = (Math.imul(word, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32) * all.length) | 0];
+  const hints = new Set();
+  for (let sequence = 0; sequence < SEQUENCES; sequence += 1) {
+    const starts = STARTS[sequence % STARTS.length];
+    const start = starts[Math.floor(sequence / STARTS.length) % starts.length];
+    const page = new Page(start.link, start.attributes);
+    if (start.isNew) page.do({ type: 'new' });
+    const model = {
+      chosen: new Set(start.chosen),
+      edited: new Set(),
+      isPanelFixed: Boolean(start.attributes?.panel),
+      hadExampleKeys: page.actions.isExample(),
+    };
+    const steps = [start];
+    const log = (step) => (steps.push(step), step);
+    await play({ page, one, log, model, hints }).catch((cause) => {
+      throw new Error(`sequence ${sequence}: ${JSON.stringify(steps)}`, { cause });
+    });
+    page.session.release();
+  }
+  assert.deepEqual([...hints].sort(), ['enter', 'pattern', 'pin', 'pinned', 'refused', 'replace', 'share', 'unknown']);
+});

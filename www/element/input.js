@@ -1,0 +1,69 @@
+// The actions that take input. They give `decide` its facts, and the state the keys that the decision leaves.
+
+import { bytesOf } from '../base/fields.js';
+import { hasColumns, isTable } from '../base/table.js';
+import { decide } from '../state/decide.js';
+import { typedKeys } from '../state/scenario.js';
+
+/** @typedef {import('../state/decide.js').Input} Input */
+/** @typedef {import('../state/decide.js').Decision} Decision */
+
+const LINE_FEED = 10;
+
+/**
+ * @param {import('./controller.js').Controller} controller
+ * @param {(action: import('../state/state.js').Action, ...fields: string[]) => void} send
+ */
+export function inputActions({ host, store, session, evaluator }, send) {
+  /** What input would do to the scenario on the screen. @param {Input} input */
+  function decideNow(input) {
+    const { scenario, can } = store;
+    const report = session.report ?? evaluator.current().report;
+    const listsCommand = Boolean(session.view?.commandRows()?.length);
+    return decide({ scenario, report, can, listsCommand, isPanelFixed: host.hasAttribute('panel') }, input);
+  }
+
+  /** The keys that stay, as lines or an encoded table. @param {Decision} decision */
+  function remaining({ effect }) {
+    const [{ scenario }, { report, view }] = [store, evaluator.current()];
+    if (effect === 'replace') return new Uint8Array();
+    if (effect === 'replace-example') return bytesOf([...scenario.typed].reverse().join('\n'));
+    const lines = [view.commandRows(), typedKeys(scenario)].find((keys) => keys?.length);
+    return lines ?? (hasColumns(report) ? (view.encodedTable() ?? new Uint8Array()) : view.rows());
+  }
+
+  /** Lines stay as they were typed, unless a table joins them. @param {Uint8Array} first @param {Uint8Array} second */
+  function joined(first, second) {
+    if (first.length === 0) return second;
+    if (session.engine && [first, second].some(isTable)) return session.engine.joinKeys(first, second);
+    const start = first.length + Number(first.at(-1) !== LINE_FEED);
+    const lines = new Uint8Array(start + second.length).fill(LINE_FEED);
+    lines.set(first);
+    lines.set(second, start);
+    return lines;
+  }
+
+  /**
+   * Applies input that changes the keys. Returns those that stayed, to pass as `earlier` when the input is read again.
+   * @param {Input} input @param {{earlier?: Uint8Array | null, field?: string}} [options] `field` is for `cp-change`
+   */
+  function take(input, { earlier, field = 'rows' } = {}) {
+    const { view } = evaluator.current();
+    const decision = decideNow(input);
+    const added = input.kind === 'recording' ? undefined : input.bytes;
+    const isSameList = !added && decision.effect === 'add' && !view.commandRows();
+    const first = isSameList ? null : (decision.effect === 'add' && earlier) || remaining(decision);
+    const keys = first && joined(first, added ?? new Uint8Array());
+    send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
+    return decision.effect === 'replace' ? null : first;
+  }
+
+  return {
+    decide: decideNow,
+    take,
+    /** Removes an example's keys, as an empty list does. */
+    keepTyped: () => take({ kind: 'list' }, { field: 'link' }),
+    /** The line that was last added as a key; empty unless the keys are typed lines. */
+    lastTyped: () => (typedKeys(store.scenario) && store.scenario.typed[0]) ?? '',
+  };
+}

@@ -1,0 +1,84 @@
+// Takes a typed line: classifies it, and carries out what is decided for it.
+
+import { bytesOf } from '../base/fields.js';
+import { editRow } from './describe.js';
+import { isImport, isSensitive, listedKeys, needsClassifying } from './typed.js';
+
+/** @typedef {import('../element/actions.js').Actions} Actions */
+/** @typedef {import('../state/decide.js').Input & {line: string, issue?: string}} Line */
+
+/** Whether a line stays out of the scenario where there is no reader. @param {Actions} actions @param {string} line */
+export const isLeftOut = (actions, line) =>
+  isImport(line) || isSensitive(line) || (line.includes(' ') && Boolean(actions.parseLine(line)?.isCommand));
+
+/** @param {Actions} actions @param {string} line @param {boolean} [isRead] whether the reader has found it to be a key @returns {Line} */
+export function classify(actions, line, isRead = false) {
+  const parsed = actions.parseLine(line);
+  if (!parsed || (line !== '' && line.trim() === '')) return { kind: 'refused', line };
+  const { kind, key, share, issue } = parsed;
+  const isKey = kind === 'key' && share === null;
+  const found =
+    isKey && line !== '' ? actions.keys({ text: line, selection: '', first: [], from: 0, to: 0, columns: 0 }) : null;
+  // A listed key, or a part of one, is no command or credential.
+  if (!isRead && !found?.length && listedKeys(line).length === 0) {
+    if (actions.can().reader ? needsClassifying(line) : isLeftOut(actions, line))
+      return { kind: actions.can().reader ? 'unread' : 'refused', line, key };
+  }
+  if (isKey) return { kind: 'key', line, key, known: found?.known, bytes: bytesOf(`${line}\n`) };
+  const refusal = issue || (actions.isExample() ? '' : actions.rowIssue(line));
+  if (refusal) return { kind: 'refused', line, issue: refusal };
+  return { kind: kind === 'key' ? 'share' : 'pattern', line, key, isWeighted: share !== null };
+}
+
+/** The id of the message that says what Enter does. @param {Actions} actions @param {Line} input */
+export function hintOf(actions, input) {
+  const { effect } = actions.decide(input);
+  const adds =
+    input.kind === 'key' ? 'page.hint.enter' : input.kind === 'share' ? 'page.hint.share' : 'page.hint.pattern';
+  return {
+    read: 'page.hint.read',
+    refuse: 'page.hint.refused',
+    pin: input.known === actions.report()?.settings.pin ? 'page.hint.pinned' : 'page.hint.pin',
+    'look-up': 'page.hint.unknown',
+    join: adds,
+    add: adds,
+    'replace-example': 'page.hint.replace',
+    replace: 'page.hint.replace',
+  }[effect];
+}
+
+/** Returns the line's effect. @param {Actions} actions @param {Line} input */
+export function enter(actions, input) {
+  const { effect } = actions.decide(input);
+  if (effect === 'pin') actions.keepPinned(`key:${input.known}`);
+  else if (!['read', 'refuse', 'look-up'].includes(effect))
+    actions.asOneStep(() => {
+      actions.take(input);
+      if (input.kind !== 'key') editRow(actions, { kind: 'add', text: input.line });
+    });
+  return effect;
+}
+
+/** Enters lines that are known to be keys, as one undo step. Returns how many were refused. @param {Actions} actions @param {string[]} lines */
+export const enterAll = (actions, lines) =>
+  actions.asOneStep(() => {
+    const effects = lines.map((line) => {
+      actions.current();
+      return enter(actions, { ...classify(actions, line, true), asked: 'add' });
+    });
+    return effects.filter((effect) => effect === 'refuse').length;
+  });
+
+/** Replaces the line that was last added by others. @param {Actions} actions @param {string[]} lines */
+export function retype(actions, lines) {
+  const last = actions.lastTyped();
+  const others = actions
+    .text()
+    .split('\n')
+    .filter((line) => line !== last);
+  actions.asOneStep(() => {
+    actions.send({ type: 'amend', keys: bytesOf(others.join('\n')) }, 'rows');
+    actions.send({ type: 'append', text: 'pin=' });
+    enterAll(actions, lines);
+  });
+}

@@ -1,0 +1,51 @@
+// Applies input to a scenario, as `decide` has decided.
+
+import { linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
+import { READING } from '../base/prefixes.js';
+import { owned } from './own.js';
+import * as scenarios from './scenario.js';
+
+/** @typedef {import('./scenario.js').Scenario} Scenario */
+/** @typedef {import('./decide.js').Input} Input */
+
+const { linkOf, withFields, withLinkText } = scenarios;
+
+/** Removes what belongs to the old keys, and sets what the new ones state. @param {Scenario} scenario @param {Input} input @returns {Scenario} */
+function replaced(scenario, { kind, column = '', format = '', counted }) {
+  const link = linkOf(scenario);
+  /** @type {import('./scenario.js').Field[]} */
+  const fields = [];
+  for (const id of topicsIn(link)) {
+    if (column !== null) fields.push([`${id}.key`, column]);
+    const wasStated = scenario.statedFormat && valueOf(link, `${id}.format`) === scenario.statedFormat;
+    if (format || wasStated) fields.push([`${id}.format`, format || 'text']);
+  }
+  // Record counts by partition come with both topics' settings.
+  if (counted) {
+    const assumed = listOf(link, 'assumed').filter((field) => !['a', 'b'].includes(topicOf(field)));
+    fields.push(['topics', valueOf(counted, 'topics') === '1' ? '1' : '2'], ['assumed', assumed.join()]);
+  }
+  // Records may be another topic's, so those of the first file stay.
+  const next = kind === 'records' && !counted ? scenario : scenarios.withoutRecords(scenario);
+  return { ...withFields(scenarios.without(next, scenarios.DESCRIPTION), fields), typed: [], statedFormat: format };
+}
+
+/**
+ * @param {Scenario} scenario
+ * @param {{input: Input, decision: import('./decide.js').Decision, keys: Uint8Array | null}} change `keys` are those that stay, followed by the input's; `null` if the list is the same
+ */
+export function withInput(scenario, { input, decision: { effect, topics, panel, pins }, keys }) {
+  const { kind, line = '', key, bytes, isFile, isScan } = input;
+  let next = effect === 'join' ? scenario : owned(scenario, topics);
+  if (effect === 'replace') next = replaced(next, input);
+  if (keys) next = scenarios.withKeys(next, keys);
+  next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
+  if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };
+  if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));
+  if (isScan) next = scenarios.without(next, [READING]);
+  if (kind === 'recording') {
+    const fields = `${READING}=literal&redis.tags=on&redis.part=&redis.families=`;
+    next = { ...withLinkText(next, fields), data: { ...next.data, recording: bytes } };
+  }
+  return panel ? withFields(next, [['panel', panel]]) : next;
+}

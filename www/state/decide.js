@@ -1,0 +1,117 @@
+// What input does to a scenario. The hint before Enter and the change after it both come from `decide`.
+
+import { isBare } from '../base/prefixes.js';
+import { hasColumns } from '../base/table.js';
+import { choosesOtherTopic } from './own.js';
+import { guessesReading } from './prefixes.js';
+
+/**
+ * @typedef {object} Input A typed line, a paste or a file, once it is classified.
+ * @property {'key' | 'pattern' | 'share' | 'unread' | 'refused' | 'list' | 'table' | 'records' | 'recording'} kind
+ * An `unread` line still needs the reader. A `table` has named or candidate columns. `records` describe their own topics.
+ * @property {string} [line] as it was typed
+ * @property {string | null} [key] that line's
+ * @property {number | null} [known] the id of that key, if it is listed
+ * @property {Uint8Array} [bytes] typed lines, an encoded table or a recording
+ * @property {'add' | 'replace'} [asked] what the user asked for, as with *Add* or by pasting over the editor's text
+ * @property {boolean} [isWeighted]
+ * @property {boolean} [isFile]
+ * @property {boolean} [isScan] whether the keys are complete Redis keys
+ * @property {boolean} [isGuessed] whether the key column is a guess
+ * @property {boolean} [isReread] whether it was read before, with other options
+ * @property {string | null} [column] the key column; `null` keeps those of the topics
+ * @property {string} [format] the key format of binary keys
+ * @property {string} [counted] the link in the header of a table of record counts
+ */
+/**
+ * @typedef {object} Situation
+ * @property {import('./scenario.js').Scenario} scenario
+ * @property {import('../base/engine.js').Report} report
+ * @property {import('../base/capabilities.js').Capabilities} can
+ * @property {boolean} listsCommand whether the listed keys are those of the user's Redis command
+ * @property {boolean} isPanelFixed whether the host page has set the panel
+ */
+/**
+ * @typedef {object} Decision
+ * @property {'read' | 'refuse' | 'pin' | 'look-up' | 'join' | 'add' | 'replace-example' | 'replace'} effect
+ * `join` adds a key to an example, and `add` to own keys. `replace-example` keeps the typed keys, and `replace` none.
+ * @property {'all' | 'first' | 'none'} topics those that stay
+ * @property {'load' | 'redis' | null} panel the one that opens
+ * @property {boolean} pins whether the key is pinned
+ */
+
+/** @param {Situation} situation */
+const isExample = ({ scenario, listsCommand }) => Boolean(scenario.example) && !listsCommand;
+
+/** @param {Situation} situation */
+const hasKeys = ({ report: { keys } }) => keys.distinct + keys.leftOut > 0;
+
+/** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
+function effectOfKey(situation, { key, known, asked }) {
+  const { scenario, report } = situation;
+  if (typeof known === 'number') return 'pin';
+  if (isExample(situation)) {
+    const isComplete = report.settings.panel === 'redis' && guessesReading(scenario) && key && !isBare(key);
+    return hasKeys(situation) && !hasColumns(report) && !isComplete ? 'join' : 'replace-example';
+  }
+  const isFile = hasKeys(situation) && (scenario.source === 'file' || hasColumns(report));
+  return isFile && !asked ? 'look-up' : 'add';
+}
+
+/** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
+function effectOfList(situation, { asked, isFile, format }) {
+  const [{ data, statedFormat }, { settings }] = [situation.scenario, situation.report];
+  // Binary keys and text keys have no common format.
+  if (format || statedFormat) return 'replace';
+  if (asked) return asked;
+  if (isExample(situation)) return 'replace-example';
+  const isList = settings.columns.length <= 1 && !settings.workload && !(data.recording && data.rows?.length === 0);
+  return isList && !isFile ? 'add' : 'replace';
+}
+
+/** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
+function effectOf(situation, input) {
+  const { scenario, report } = situation;
+  switch (input.kind) {
+    case 'unread':
+      return 'read';
+    case 'refused':
+      return 'refuse';
+    case 'key':
+      return effectOfKey(situation, input);
+    case 'pattern':
+    case 'share':
+      return isExample(situation) ? 'replace-example' : 'add';
+    case 'list':
+      return effectOfList(situation, input);
+    case 'recording':
+      return !scenario.example && hasKeys(situation) && report.settings.panel === 'redis' ? 'add' : 'replace';
+    case 'table':
+    case 'records':
+      return 'replace';
+  }
+}
+
+/** @param {Situation} situation @param {Input} input @returns {Decision['panel']} */
+function panelOf(situation, { kind, isScan, isGuessed, isWeighted, isReread }) {
+  const [{ example }, { panel, topics }] = [situation.scenario, situation.report.settings];
+  if (situation.isPanelFixed || isReread || panel === 'redis') return null;
+  if (isScan || kind === 'recording') return 'redis';
+  const isNew = !example && !hasKeys(situation) && topics === 1;
+  const isAboutLoad = kind === 'table' ? example || isNew : isWeighted && isNew;
+  return isGuessed || (isAboutLoad && panel === 'mapping') ? 'load' : null;
+}
+
+/** @param {Situation} situation @param {Input} input @returns {Decision['topics']} */
+function topicsOf({ scenario }, { kind, isScan }) {
+  if (!scenario.example) return 'all';
+  if (kind === 'records') return 'none';
+  return kind === 'table' && !isScan && !choosesOtherTopic(scenario) ? 'first' : 'all';
+}
+
+/** @param {Situation} situation @param {Input} input @returns {Decision} */
+export function decide(situation, input) {
+  const [effect, { kind, key }] = [effectOf(situation, input), input];
+  const pins = kind === 'key' && (effect === 'join' || situation.can.authorKeys || /^\s|\s$/.test(key ?? ''));
+  return { effect, topics: topicsOf(situation, input), panel: panelOf(situation, input), pins };
+}
