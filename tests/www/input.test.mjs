@@ -83,7 +83,7 @@ function snapshot({ session: { report }, state: { scenario }, actions }) {
 function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed }) {
   const topics = ({ report }) => topicsOf(report).map(({ partitions, client }) => [partitions, client]);
   const hasChosenTopic = [...OF_SECOND_TOPIC, 'topics'].some((field) => chosen.has(field));
-  const keepsOne = input.isTable && before.isExample && !hasChosenTopic;
+  const keepsOne = input.isTable && before.isExample && !hasChosenTopic && before.settings.panel !== 'alignment';
   assert.deepEqual(topics(after), topics(before).slice(0, keepsOne ? 1 : undefined));
   if (after.settings.topics > 1) assert.equal(after.settings.join, before.settings.join);
   const others = ({ report, settings }) => [

@@ -103,10 +103,11 @@ function panelOf(situation, { kind, isScan, isGuessed, isWeighted, isReread }) {
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['topics']} */
-function topicsOf({ scenario }, { kind, isScan }) {
+function topicsOf({ scenario, report }, { kind, isScan }) {
   if (!scenario.example) return 'all';
   if (kind === 'records') return 'none';
-  return kind === 'table' && !isScan && !choosesOtherTopic(scenario) ? 'first' : 'all';
+  const needsOthers = choosesOtherTopic(scenario) || report.settings.panel === 'alignment';
+  return kind === 'table' && !isScan && !needsOthers ? 'first' : 'all';
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision} */
