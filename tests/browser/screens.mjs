@@ -100,10 +100,10 @@ export async function* screens(page, fields = '') {
   await settled(page);
   yield { name: 'draft' };
   await page.keyboard.press('Enter');
+  await press(page, 'add-topic');
   await expect(page.locator('.topic-bar .stepper[data-assumed]')).toHaveCount(2);
   await settled(page);
   yield { name: 'assumed counts' };
-  await page.locator('co-partition').evaluate((element) => element.edit('join', 'keyed'));
   await field(page, 'a').press('Enter');
   await field(page, 'b').fill('6');
   await settled(page);
