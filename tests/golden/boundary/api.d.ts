@@ -95,6 +95,7 @@ export class Session {
     prepare(link: string, rows: number, listed: number): boolean;
     whole(link: string): View;
     assumesRates: boolean;
+    chartsCommands: boolean;
 }
 
 export class View {
@@ -150,6 +151,7 @@ export class View {
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
     svg(chart: string, options: DrawOptions): string;
     table(language: Language, id: string, from: number, to: number, client_ids?: string | null): SortableTable | undefined;
+    tagTarget(language: Language): TagTarget;
     topicCard(language: Language): TopicCard;
     topicLabel(language: Language, name: string): string;
     topicPattern(): string | undefined;
@@ -157,6 +159,7 @@ export class View {
     valueName(language: Language, field: string, value: string): string;
     ways(language: Language, after: View): Way[];
     why(language: Language, draft: string, key?: number | null): SaidWhy | undefined;
+    readonly chartsCommand: boolean;
     readonly leastHotSalt: number | undefined;
     readonly maxSaltBuckets: number;
     readonly takesAssumed: boolean;
@@ -171,6 +174,8 @@ export function choices(): Choices;
 export function commonClients(): string[];
 
 export function headLength(): number;
+
+export function joinKeys(first: Uint8Array | number[], second: Uint8Array | number[]): Uint8Array;
 
 export function qrCode(text: string): Uint8Array;
 
@@ -964,6 +969,8 @@ export interface Outcome {
 export interface ParsedLine {
     kind: 'key' | 'pattern' | 'invalid';
     name: string;
+    key: string | null;
+    isCommand: boolean;
     share: number | null;
     like: string | null;
     issue: string;
@@ -1372,6 +1379,12 @@ export interface TagRow {
     slots: number;
     busiestSlot: number | null;
     busiestMaster: number | null;
+}
+
+export interface TagTarget {
+    isCommand: boolean;
+    untagged: string | null;
+    note: string;
 }
 
 export interface TaggingReport {
