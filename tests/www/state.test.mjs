@@ -266,3 +266,11 @@ test('candidates that are counted later reach every step of the history, and add
   assert.deepEqual(page.do(edit('a.key', 'region')).keyNames, ['eu', 'us']);
   assert.doesNotMatch(page.report.link, /o-1/);
 });
+
+test('a paste is not offered for reading again once a key follows it, even if the link lacks the keys', async () => {
+  for (const length of [3, 5000]) {
+    const page = await new Page().paste(Array.from({ length }, (_, id) => `customer-${id}`).join('\n'));
+    assert.ok(page.importer.current);
+    assert.ok(!page.type('mine').importer.current, `${length} keys`);
+  }
+});

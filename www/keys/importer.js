@@ -21,7 +21,7 @@ const MAX_EAGER_BYTES = 2_000_000;
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
 const fingerprintOf = ({ link, settings }) =>
   settings.candidates?.join() ??
-  [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows')].join();
+  [settings.exampleKeys, settings.workload, settings.columns, valueOf(link, 'rows'), valueOf(link, 'data')].join();
 
 export class Importer {
   #actions;
