@@ -7,6 +7,7 @@ pub mod balance;
 pub mod encoding;
 pub mod join;
 pub mod keys;
+pub mod period;
 pub mod sample;
 pub mod spread;
 pub mod stats;

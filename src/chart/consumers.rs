@@ -13,8 +13,6 @@ mod rails;
 mod table;
 mod topics;
 
-pub(super) use table::consumer_label;
-
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     if let Some(rails) = Rails::new(pen, report) {
         return rails.draw(pen, report, states);

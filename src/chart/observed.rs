@@ -6,7 +6,6 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    consumers::consumer_label,
     geometry::Rect,
     hit::{FIRST_KEYBOARD_ROW, Layer},
     number,
@@ -17,11 +16,12 @@ use super::{
 };
 use crate::{
     observed::{
-        Unit,
+        Diagnosis, Unit,
+        client_ids::ConsumerName,
         diagnose::{Column, RowKind, View},
     },
     report::Pick,
-    text::{Labels, shorten},
+    text::{Labels, distinct, shorten},
 };
 
 /// The margin at the left and at the right.
@@ -49,8 +49,8 @@ const MEAN_LINE_WIDTH: f64 = 1.5;
 const MIN_DASH_PITCH: f64 = 10.0;
 /// A name is replaced by its row number unless more characters than this fit.
 const MIN_NAME_CHARS: usize = 8;
-/// The characters that a consumer's number adds to the word "consumer".
-const CONSUMER_NUMBER_CHARS: usize = 4;
+/// Consumers' names keep this many characters, even if not all bars can then have one.
+const MIN_CONSUMER_CHARS: usize = 10;
 /// The scale of lag covers at least this many records, so that a few do not fill the chart.
 const MIN_LAG_SCALE: u64 = 100;
 
@@ -65,6 +65,8 @@ struct Layout {
     labels: Vec<String>,
     /// Only every nth label is drawn.
     label_step: usize,
+    /// A bar whose label is drawn.
+    anchor: usize,
 }
 
 /// A value above its bar.
@@ -75,9 +77,10 @@ struct ValueLabel {
     is_hot: bool,
 }
 
-pub(super) fn compose(pen: &mut Pen, view: &View, states: &States) {
+/// `client_ids` is the text with those of pasted consumers.
+pub(super) fn compose(pen: &mut Pen, diagnosis: &Diagnosis, view: &View, client_ids: &str, states: &States) {
     let series = view.bars();
-    let layout = Layout::new(pen, view, series.len());
+    let layout = Layout::new(pen, diagnosis, view, client_ids);
     for (index, column) in series.into_iter().enumerate() {
         let computed = if index == 0 { view.computed() } else { None };
         draw_series(pen, &layout, index, column, computed, states);
@@ -85,19 +88,36 @@ pub(super) fn compose(pen: &mut Pen, view: &View, states: &States) {
 }
 
 impl Layout {
-    fn new(pen: &Pen, view: &View, series_count: usize) -> Self {
+    fn new(pen: &Pen, diagnosis: &Diagnosis, view: &View, client_ids: &str) -> Self {
         let (look, rows) = (pen.look, view.labels.len());
         let plot_width = (look.width - 2.0 * MARGIN).max(MIN_PITCH);
         let rows_per_bar = rows.div_ceil((plot_width / MIN_PITCH) as usize).max(1);
         let pitch = plot_width / rows.div_ceil(rows_per_bar).max(1) as f64;
-        let labels = bar_labels(&look.labels, view, rows_per_bar, pitch);
+        let (series, max_chars) = (view.bars(), Font::KEY.columns_in(pitch));
+        let (labels, anchor) = if view.row_kind == RowKind::Consumer {
+            let names = consumer_labels(&look.labels, diagnosis, rows, client_ids, max_chars);
+            let row = series
+                .last()
+                .and_then(|column| column.values.iter().position(|value| *value == Some(column.max)))
+                .unwrap_or(0);
+            (
+                names
+                    .chunks(rows_per_bar)
+                    .map(|names| names[(row % rows_per_bar).min(names.len() - 1)].clone())
+                    .collect(),
+                row / rows_per_bar,
+            )
+        } else {
+            (bar_labels(view, rows_per_bar, max_chars), 0)
+        };
         Self {
             rows_per_bar,
             pitch,
             bar_width: (pitch * BAR_FILL).min(MAX_BAR_WIDTH),
-            series_height: look.height / series_count.max(1) as f64,
+            series_height: look.height / series.len().max(1) as f64,
             label_step: number::label_step(pitch, Font::KEY.width(number::max_columns(&labels)) + TEXT_GAP) as usize,
             labels,
+            anchor,
         }
     }
 
@@ -110,15 +130,33 @@ impl Layout {
     }
 }
 
-/// Labels each bar by its first row: with a consumer, a number, a shortened name, or `#3` if names do not fit.
-fn bar_labels(labels: &Labels, view: &View, rows_per_bar: usize, pitch: f64) -> Vec<String> {
-    let max_chars = Font::KEY.columns_in(pitch);
+/// Each consumer's client id, or else one of its partitions.
+fn consumer_labels(
+    labels: &Labels,
+    diagnosis: &Diagnosis,
+    count: usize,
+    client_ids: &str,
+    max_chars: usize,
+) -> Vec<String> {
+    let (client_ids, word) = (diagnosis.client_ids_in(client_ids), labels.member());
+    let name = |consumer| match diagnosis.consumer_name(consumer, &client_ids) {
+        ConsumerName::ClientId(id) => id.into(),
+        ConsumerName::Position(position) => format!("#{position}"),
+        ConsumerName::ReaderOf(partition) => {
+            let long = format!("{word} ({partition})");
+            if shorten::columns(&long) < max_chars { long } else { format!("({partition})") }
+        }
+    };
+    let names: Vec<String> = (0..count).map(name).collect();
+    let max_chars = max_chars.saturating_sub(1).max(MIN_CONSUMER_CHARS);
+    names.iter().map(|name| distinct::shorten(name, names.iter().map(String::as_str), max_chars)).collect()
+}
+
+/// Labels each bar by its first row: with a number, a shortened name, or `#3` if names do not fit.
+fn bar_labels(view: &View, rows_per_bar: usize, max_chars: usize) -> Vec<String> {
     let are_all_numbers = view.labels.iter().all(|label| label.parse::<u32>().is_ok());
-    let fits_consumer_word = Font::KEY.width(shorten::columns(labels.member()) + CONSUMER_NUMBER_CHARS) <= pitch;
     let label = |row: usize| {
-        if view.row_kind == RowKind::Consumer {
-            consumer_label(labels, row as u32, fits_consumer_word)
-        } else if are_all_numbers {
+        if are_all_numbers {
             view.labels[row].clone()
         } else if max_chars > MIN_NAME_CHARS {
             // One character stays free between neighbours.
@@ -184,7 +222,7 @@ fn draw_series(
         if is_first_max || all_values_fit || states.is_selected(&pick) || is_marked_unknown {
             value_labels.push(ValueLabel { x: middle, y: baseline - height - VALUE_OFFSET, value, is_hot });
         }
-        if bar % layout.label_step == 0 {
+        if bar.abs_diff(layout.anchor) % layout.label_step == 0 {
             let x = keep_inside(middle, Font::KEY.text_width(label), 0.0..=pen.look.width);
             pen.text_centered((x, baseline + LABEL_OFFSET), Font::KEY, theme.ink2, label);
         }

@@ -220,8 +220,9 @@ fn a_pin_leaves_the_other_keys_their_colour() {
             let marks = case.plain(Drawing::Full(chart), PAGE);
             marks.iter().filter(|mark| matches!(mark, Mark::Circle { color, .. } if *color == Theme::LIGHT.on)).count()
         };
-        let unpinned = blue_dots(&case);
+        let (unpinned, marks) = (blue_dots(&case), case.plain(Drawing::Full(chart), PAGE));
         case.look.pin = Some(Pick::Key { id: 0 });
+        assert!(case.plain(Drawing::Full(chart), PAGE) != marks, "the pin is not drawn in {chart:?}");
         assert_eq!((unpinned, blue_dots(&case)), (20, 20), "{chart:?}");
     }
 }

@@ -117,6 +117,7 @@ impl Gatherer {
             labels: chosen.iter().map(label).collect(),
             style: choice.weight.as_ref().and_then(column).map(|column| column.style).unwrap_or_default(),
             has_nulls: shape.has_nulls,
+            may_be_scan: shape.may_be_scan && choice.weight.is_none(),
             columns: chosen.iter().map(&mut place).collect(),
             weight: choice.weight.as_ref().map(&mut place),
             observed: sight.map(|sight| {
@@ -225,6 +226,9 @@ impl Gatherer {
         self.picker.table.counter().finish();
         self.picker.observed.iter_mut().for_each(Partitions::flush);
         self.picker.skip_total();
+        if self.picker.may_be_scan {
+            self.picker.table.skip_repeats_of_scan();
+        }
         let (mut table, seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
         table.column_notes.is_incomplete = table.notes.iter().any(|note| note.code == Code::TableFull);
         table.empty_lines = self.reader.empty_lines();
@@ -257,6 +261,7 @@ struct Picker {
     labels: Vec<String>,
     style: Style,
     has_nulls: bool,
+    may_be_scan: bool,
     form: Form,
     /// What bytes that are not UTF-8 are.
     other_bytes: Code,

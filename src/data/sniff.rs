@@ -171,6 +171,7 @@ impl Sniffer {
             preview: layout.rows.iter().take(PREVIEW_ROWS).cloned().collect(),
             titles: layout.titles,
             has_nulls: roles.has_nulls,
+            may_be_scan: options.is_redis && layout.width == 1,
         };
         let evidence = Evidence {
             head: &head,

@@ -42,7 +42,7 @@ pub struct Table {
     pub rows_unread: u32,
     /// The problems in the input, one entry per [`Code`], in order of first occurrence; empty if there are none.
     pub notes: Vec<Note>,
-    /// The number of banner lines skipped, such as a tool's titles and row counts.
+    /// The number of banner lines skipped, such as a tool's titles and row counts, and of the repeats in a Redis scan.
     #[doc(alias = "skipped")]
     pub passed: u32,
     /// The first line numbers of those.
@@ -67,6 +67,25 @@ impl Table {
 
     pub(super) const fn counter(&mut self) -> &mut Counter<Weight> {
         &mut self.rows
+    }
+
+    /// Counts each key once, if so few occur twice that the list is a scan and not traffic.
+    pub(super) fn skip_repeats_of_scan(&mut self) {
+        const MIN_KEYS: u32 = 10;
+        const KEYS_PER_REPEAT: u32 = 100;
+        let (keys, one) = (self.len() as u32, Weight::ONE.thousandths());
+        let repeats = self.rows_read.saturating_sub(keys);
+        let are_few = keys >= MIN_KEYS && (1..=keys.div_ceil(KEYS_PER_REPEAT)).contains(&repeats);
+        if !are_few || self.rows.entries().values.iter().any(|weight| weight.thousandths() > 2 * one) {
+            return;
+        }
+        for row in 0..self.len() {
+            if let Some(weight) = self.rows.value_mut(row) {
+                *weight = Weight::ONE;
+            }
+        }
+        (self.rows_read, self.total) = (keys, Weight::from_thousandths(one * u64::from(keys)));
+        self.passed += repeats;
     }
 
     /// The number of distinct rows.

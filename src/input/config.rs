@@ -56,7 +56,8 @@ pub fn assignor_id(name: &str) -> Option<&'static str> {
     if name.ends_with("Assignor") && name.contains('.') && !name.starts_with("org.apache.kafka.") {
         return None;
     }
-    let name = name.rsplit('.').next()?.trim_end_matches("Assignor");
+    // The second spelling is KafkaJS's.
+    let name = name.rsplit('.').next()?.trim_end_matches("Assignor").trim_end_matches("Assigner");
     let ids = ["range", "roundrobin", "sticky", "cooperative-sticky", "uniform"];
     ids.into_iter().find(|id| id.eq_ignore_ascii_case(name) || id.replace('-', "").eq_ignore_ascii_case(name))
 }

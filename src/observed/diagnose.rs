@@ -64,7 +64,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    ConsumerLibrary, Field, GroupType, Metric, Note, Observed, inspection::Inspection, model::Observations,
+    ConsumerLibrary, Field, GroupType, Metric, Note, Observed, client_ids, inspection::Inspection, model::Observations,
     stats::Stats,
 };
 use crate::{
@@ -171,6 +171,9 @@ pub struct Diagnosis {
     /// By consumer, the client id that `inspect` read; empty where it is unknown.
     #[serde(skip)]
     pub(crate) client_ids: Vec<String>,
+    /// By consumer, the name of its first partition.
+    #[serde(skip)]
+    pub(crate) first_partitions: Vec<Option<String>>,
     /// Selects the pasted client ids that apply.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
@@ -336,6 +339,7 @@ impl Diagnosis {
             assignors: case.assignment.iter().flat_map(|assignment| &assignment.matching).map(|one| one.id()).collect(),
             group_type: group.map(|group| group.kind).unwrap_or_default(),
             consumer_library: group.and_then(|group| group.library),
+            first_partitions: client_ids::first_partitions(&observations.topics),
             client_ids: group.map(|group| group.client_ids.clone()).unwrap_or_default(),
             fingerprint: group.and_then(|group| group.fingerprint.clone()),
             live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),

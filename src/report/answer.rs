@@ -118,26 +118,12 @@ impl Answer {
     pub(crate) const MISSING_VALUE: Self = Self::undecided("missing-value");
     /// There is a result, but only for an assumed value.
     pub(crate) const UNCONFIRMED: Self = Self::undecided("assumed-value");
-    /// The keys are a sample that does not represent the whole topic.
-    pub(crate) const PARTIAL_SAMPLE: Self = Self::undecided("partial-sample");
 
     pub(crate) const fn new(id: &'static str, tone: Tone) -> Self {
         Self { id, tone: tone.id() }
     }
 
-    pub(crate) const fn good(id: &'static str) -> Self {
-        Self::new(id, Tone::Good)
-    }
-
-    pub(crate) const fn risk(id: &'static str) -> Self {
-        Self::new(id, Tone::Risk)
-    }
-
-    pub(crate) const fn problem(id: &'static str) -> Self {
-        Self::new(id, Tone::Problem)
-    }
-
-    pub(crate) const fn undecided(id: &'static str) -> Self {
+    const fn undecided(id: &'static str) -> Self {
         Self::new(id, Tone::Undecided)
     }
 

@@ -8,12 +8,13 @@ use alloc::vec::Vec;
 use core::mem;
 
 use super::{
-    Answer, Fix, Report,
+    Fix, Report,
     assumption::rests_on,
     dependency::{Need, is_decided},
     fix::count::{DESCRIBE_TOPICS, KAFKA_TOPICS},
     kind::{CheckKind, VerdictKind},
     panel::{self, consumers::ConsumersAnswer, mapping::MappingAnswer, records::RecordsAnswer},
+    signed::Signed,
 };
 use crate::scenario::Setting;
 
@@ -43,13 +44,13 @@ impl Report {
 
     /// Whether the answer says that a join works.
     pub(crate) fn has_all_clear(&self) -> bool {
-        let all_clears: [Answer; 4] = [
+        let all_clears: [Signed; 4] = [
             MappingAnswer::Verdict(VerdictKind::Aligned).into(),
             MappingAnswer::Verdict(VerdictKind::NotNeeded).into(),
             ConsumersAnswer::KeysTogether.into(),
             RecordsAnswer::LookupsHit.into(),
         ];
-        self.settings.is_joined() && all_clears.contains(&self.answer)
+        self.settings.is_joined() && all_clears.iter().any(|all_clear| all_clear.answer == self.answer)
     }
 
     /// Replaces each command that alters or creates a topic on an assumed count, or an assumed rate, with the one that shows the counts.

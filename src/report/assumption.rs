@@ -11,6 +11,7 @@ use super::{
     Answer, Fix, Report,
     dependency::{Dependency, Need},
     fix::{FixKind, Target},
+    signed::{Sign, Signed},
 };
 use crate::{
     scenario::{Setting, TopicId},
@@ -45,9 +46,9 @@ impl Unset {
     }
 
     /// The computed answer, unless it is a verdict that another value could overturn.
-    pub(super) fn qualify(&self, computed: Answer) -> Answer {
-        let stands = computed.severity() == Tone::Undecided || self.needed_for(&[Need::Verdict]).is_empty();
-        if stands { computed } else { Answer::UNCONFIRMED }
+    pub(super) fn qualify(&self, computed: Signed) -> Signed {
+        let stands = computed.answer.severity() == Tone::Undecided || self.needed_for(&[Need::Verdict]).is_empty();
+        if stands { computed } else { Signed { answer: Answer::UNCONFIRMED, sign: Sign::Undecided } }
     }
 
     /// Removes the fixes that another value could make wrong.

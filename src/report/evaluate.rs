@@ -143,7 +143,8 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
         let model = panel::model(id);
         let is_open = id == scenario.view.panel;
         let tags_your_key = id == Panel::Redis && scenario.yours.is_some();
-        if is_open || tags_your_key || (includes_other_panels && model.is_in_every_report) {
+        let is_unseen = id == Panel::Redis && options.previews_closed_panels && !may_show_slot(scenario);
+        if is_open || tags_your_key || (includes_other_panels && model.is_in_every_report && !is_unseen) {
             panel_sections.extend((model.analyze)(if is_open { &context } else { &closed })?);
         }
     }
@@ -153,6 +154,11 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     }
     yours::add_slots(scenario, &mut report);
     Ok(report)
+}
+
+/// Whether a panel other than Redis may name a slot: in a trace, or beside the only key and the null key.
+fn may_show_slot(scenario: &Scenario) -> bool {
+    scenario.view.panel == Panel::Trace || scenario.rows.len() <= 2
 }
 
 /// A report with the sections that do not belong to one panel. The others, and the answer, are left empty.
@@ -196,7 +202,6 @@ fn shared_sections(
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
-        repeats_in_scan: scenario.repeats_in_scan(),
         // `evaluate` and `conclude` fill in these.
         client_pairs: None,
         missing: Vec::new(),

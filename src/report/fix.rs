@@ -26,7 +26,7 @@ pub(crate) mod shell;
 mod verify;
 
 pub(crate) use kind::{FixKind, Regression, Requirement, Risk, Target};
-pub(super) use verify::{FixVerifier, WORK_LIMIT, is_clearly_lower};
+pub(super) use verify::{FixVerifier, is_clearly_lower};
 pub use verify::{Metrics, Outcome};
 
 /// A suggested change to topics, producers, consumers or Redis keys, with its preconditions, risks and measured effect.

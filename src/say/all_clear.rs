@@ -18,7 +18,11 @@ pub(super) fn explanation(voice: &Voice) -> Option<Text> {
     // With nothing assumed, the other panels and a pinned key have their own explanations.
     let is_about_topics = voice.panel == Panel::Mapping && report.settings.pin.is_none();
     let is_needed = !report.pending.is_empty() || (is_about_topics && report.settings.is_own && report.is_as_given());
-    if voice.panel != report.panel() || !report.has_all_clear() || !is_needed {
+    if voice.panel != report.panel()
+        || !report.has_all_clear()
+        || !is_needed
+        || report.reservation(voice.panel).is_some()
+    {
         return None;
     }
     let Some(reason) = reason(voice) else { return deciding_value(voice) };

@@ -50,7 +50,7 @@ impl SaidCaption {
         };
         let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
         let line = Text::join([line::result(voice)].into_iter().chain(yours::sentence(voice)));
-        Self { line, sign: sign::of_result(voice), chart, legend, marks }
+        Self { line, sign: sign::of_result(voice).id(), chart, legend, marks }
     }
 }
 

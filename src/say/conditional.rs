@@ -4,10 +4,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{
-    Piece, Sentence, Text, Voice, all_clear, assumed, headline, names,
-    panel::{headline_text, yields_to_records},
-};
+use super::{Piece, Sentence, Text, Voice, all_clear, assumed, headline, names, panel::yields_to_records, reservation};
 use crate::{
     report::{
         Answer,
@@ -22,7 +19,7 @@ use crate::{
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let conditions = conditions(voice);
     if conditions.is_empty() {
-        let mut sentence = (headline_text(voice).headline)(voice);
+        let mut sentence = reservation::headline(voice);
         if let Some(deciding) = all_clear::explanation(voice) {
             // The explanation of a step or of a pinned key claims nothing about the whole join.
             let is_about_one = voice.panel == Panel::Records || voice.report.settings.pin.is_some();
@@ -32,7 +29,7 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
         let states_assumption = assumed::dependencies(voice).iter().any(|one| is_count(one.setting));
         return if states_assumption { sentence.with_settings(Text::default()) } else { sentence };
     }
-    let Sentence { lead, rest, .. } = (headline_text(voice).headline)(&voice.with_variant("@if"));
+    let Sentence { lead, rest, .. } = reservation::headline(&voice.with_variant("@if"));
     let describes_key = voice.report.settings.pin.is_some() || headline::only_key(voice).is_some();
     let explanation = explanation(voice, &conditions).filter(|_| !describes_key && !yields_to_records(voice));
     Sentence::new(under(voice, condition(voice, &conditions), &lead), explanation.unwrap_or(rest))
@@ -150,20 +147,25 @@ fn with_other_client(voice: &Voice, topic: TopicId) -> Option<Text> {
     Some(voice.message_with("if.otherClient", &values))
 }
 
-/// A sentence as the main clause of a condition. It loses its capital, unless it starts with a name.
-pub(super) fn under(voice: &Voice, mut condition: Text, sentence: &Text) -> Text {
-    condition.extend(", ");
+/// A sentence as the main clause of a condition.
+pub(super) fn under(voice: &Voice, condition: Text, sentence: &Text) -> Text {
+    continued(voice, condition, ", ", sentence)
+}
+
+/// Appends a sentence, which loses its capital unless it starts with a name.
+pub(super) fn continued(voice: &Voice, mut start: Text, separator: &str, sentence: &Text) -> Text {
+    start.extend(separator);
     for (index, piece) in sentence.pieces().iter().enumerate() {
         match piece {
             Piece::Text(text) if index == 0 && !starts_with_name(voice, text) => {
                 let mut letters = text.chars();
                 let first = letters.next().map(|letter| letter.to_ascii_lowercase());
-                condition.extend(first.into_iter().chain(letters).collect::<String>());
+                start.extend(first.into_iter().chain(letters).collect::<String>());
             }
-            piece => condition.extend(piece.clone()),
+            piece => start.extend(piece.clone()),
         }
     }
-    condition
+    start
 }
 
 /// Whether a text starts with a topic, a client, a product, or an identifier such as `RangeAssignor`.

@@ -19,6 +19,8 @@ use crate::{
 
 mod caveats;
 mod placeholders;
+#[cfg(feature = "svg")]
+pub(super) mod promise;
 pub(super) mod salt;
 mod scope;
 #[cfg(any(all(test, feature = "svg"), all(feature = "wasm", target_arch = "wasm32")))]

@@ -19,7 +19,7 @@ use super::{
         self, chart_area_text, cluster_output, diagnoses_cluster_output, displayed_text, drawn_text, headline_text,
         regular_text,
     },
-    preview, question, said, sample,
+    preview, producers, question, reservation, said, sample,
     table::{Table, TableBuilder},
 };
 use crate::{
@@ -42,7 +42,7 @@ impl Voice<'_> {
         if self.is_conditional && panel::is_editable(self) {
             return conditional::headline(self);
         }
-        let headline = (headline_text(self).headline)(self);
+        let headline = reservation::headline(self);
         if !panel::is_editable(self) {
             return headline;
         }
@@ -318,6 +318,7 @@ impl Voice<'_> {
         let of_panel = (headline_text(self).caveat)(self);
         Text::join([
             of_panel,
+            producers::versions(self),
             facts::caveats(self),
             cluster_output::caveats(self),
             sample::caveats(self),

@@ -20,6 +20,7 @@ use crate::{
         is_computed,
         kind::{CheckKind, VerdictKind},
         panel::mapping::{MappingAnswer, depends_on_deserializer, mismatched_traffic, missed_with_same_hash},
+        signed::Signed,
     },
     scenario::Join,
 };
@@ -310,7 +311,7 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
     let Report { answer, settings, verdict, .. } = voice.report;
     // `TopicsDiffer` means that A and B are co-partitioned, but a further topic is not. The verdict says so in every panel, whereas
     // `answer` says so only if that is the open panel's result.
-    let problem_is_in_other_topics = *answer == MappingAnswer::Verdict(VerdictKind::TopicsDiffer).into();
+    let problem_is_in_other_topics = *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::TopicsDiffer)).answer;
     if problem_is_in_other_topics {
         // "Select the topics that differ as A and B …"
         return Some(voice.plain_message("advice.topics-differ"));

@@ -3,7 +3,7 @@
 
 use alloc::string::String;
 
-use super::{Sentence, Text, Voice, all_clear, conditional, panel::regular_text, topics, words::Value};
+use super::{Sentence, Text, Voice, all_clear, conditional, panel::regular_text, reservation, topics, words::Value};
 use crate::{
     report::{Report, kind::VerdictKind},
     scenario::Panel,
@@ -29,7 +29,7 @@ pub(super) fn headline(voice: &Voice, after: &Report, fix_name: String) -> Sente
     } else if let Some(deciding) = all_clear::explanation(&applied).filter(|_| !applied.report.pending.is_empty()) {
         rest = deciding;
     }
-    Sentence::new(conditional::assuming(&applied, &conditions, lead), rest)
+    Sentence::new(reservation::before_preview(&applied, conditional::assuming(&applied, &conditions, lead)), rest)
 }
 
 /// A formatter for the report after a fix. It gives results for assumed values, since the preview's headline names those.

@@ -7,6 +7,7 @@ use crate::{
     key::Format,
     observed::diagnose::{Finding, FindingKind, Remark, Value},
     report::fix::command::key_schema,
+    scenario::Panel,
 };
 
 pub(super) fn notes(voice: &Voice) -> Vec<Note> {
@@ -33,6 +34,14 @@ fn clients_note(voice: &Voice) -> Option<Note> {
     clients.dedup_by_key(|client| names::product_id(client));
     let body: Vec<Text> = clients.into_iter().flat_map(|client| about_client(voice, client)).collect();
     (!body.is_empty()).then(|| Note::new("writers", voice.plain_message("writers.title"), body))
+}
+
+/// The versions that the result is for, if a producer has changed its hash. Source: `elastic/beats`, pull request 25048.
+pub(super) fn versions(voice: &Voice) -> Text {
+    let is_beats =
+        voice.topics().any(|topic| matches!(names::product_id(&topic.settings.client), "beats" | "filebeat"));
+    let hashes_keys = voice.panel != Panel::Redis && !voice.report.has_no_records();
+    if is_beats && hashes_keys { voice.message("caveat.beats") } else { Text::default() }
 }
 
 /// The catalog's remark on a product, or else on the partitioner that it selects. Only some have one.

@@ -1,73 +1,64 @@
-//! The sign before a result, for every view: `on`, `luck`, `off` for a mismatch, `hot` for another problem, `random` if the result is open
-//! or conditional, `neutral` for a join's all-clear that is still open, and empty for a lookup.
+//! The sign before a result, for every view. The answer declares it, and a reservation or an open value makes it grey.
 
 use super::Voice;
 use crate::{
-    report::{Answer, panel},
+    report::{panel, signed::Sign},
     scenario::Panel,
-    tone::Tone,
 };
 
-/// Parts of the ids of the problems in which something differs.
-const MISMATCHES: [&str; 8] =
-    ["differ", "apart", "parted", "crossslot", "several-writers", "mismatch", "lookups-miss", "stale"];
-
-const NEUTRAL: &str = "neutral";
-
 /// The sign of the panel's whole result.
-pub(super) fn of_result(voice: &Voice) -> &'static str {
-    if is_conditional(voice) {
-        return Tone::Undecided.id();
-    }
-    let answer = panel::answer(voice.report, voice.panel);
-    match (answer.id, answer.severity()) {
-        ("placed" | "one-topic" | "no-keys" | "needs-keys" | "nothing-seen", _) => "",
-        _ if voice.report.has_open_all_clear() => NEUTRAL,
-        // A traced key can match although its topics are not co-partitioned.
-        (_, Tone::Problem) if traced_key_matches(voice) => Tone::Risk.id(),
-        (id, Tone::Problem) if !MISMATCHES.iter().any(|part| id.contains(part)) => "hot",
-        (_, tone) => tone.id(),
+pub(super) fn of_result(voice: &Voice) -> Sign {
+    let report = voice.report;
+    match panel::signed(report, voice.panel).sign {
+        _ if is_suggested_resize(voice) => Sign::Undecided,
+        Sign::Clear if report.reservation(voice.panel).is_some() => Sign::Reserved,
+        Sign::Clear if report.has_open_all_clear() => Sign::Open,
+        Sign::Mismatch | Sign::Problem if traced_key_matches(voice) => Sign::Reserved,
+        sign => sign,
     }
 }
 
 /// The sign of the headline. It is that of the result, unless the headline is about a step of a replay, or about the key with this id.
-#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
-pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> &'static str {
+#[cfg(feature = "svg")]
+pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> Sign {
     use crate::report::records::EventOutcome;
 
-    let report = voice.report;
-    if is_conditional(voice) {
-        return Tone::Undecided.id();
-    }
-    let tone = if let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == key) {
-        row.lines_up.map(|matches| if matches { Tone::Good } else { Tone::Problem })
+    let (report, of_result) = (voice.report, of_result(voice));
+    // One key or step is no better than the whole result.
+    let of_match = if matches!(of_result, Sign::Mismatch | Sign::Problem) { Sign::Reserved } else { of_result };
+    if of_result == Sign::Undecided {
+        of_result
+    } else if let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == key) {
+        row.lines_up.map_or(Sign::None, |matches| if matches { of_match } else { Sign::Mismatch })
     } else if let Some(records) = report.records.as_ref().filter(|records| records.steps > 0) {
-        records.event(records.step).and_then(|event| event.outcome).map(|outcome| match outcome {
-            EventOutcome::Hit | EventOutcome::Newest => Tone::Good,
-            EventOutcome::Luck => Tone::Risk,
-            EventOutcome::Miss | EventOutcome::Stale => Tone::Problem,
-        })
+        match records.event(records.step).and_then(|event| event.outcome) {
+            Some(EventOutcome::Hit | EventOutcome::Newest) => of_match,
+            Some(EventOutcome::Luck) => Sign::Reserved,
+            Some(EventOutcome::Miss | EventOutcome::Stale) => Sign::Mismatch,
+            None => Sign::None,
+        }
     } else {
-        return of_result(voice);
-    };
-    tone.map_or("", |tone| if tone == Tone::Good && report.has_open_all_clear() { NEUTRAL } else { tone.id() })
+        of_result
+    }
 }
 
-/// Whether the result rests on something that the user has not given.
-fn is_conditional(voice: &Voice) -> bool {
-    let report = voice.report;
-    let answer = panel::answer(report, voice.panel);
-    let is_suggested_resize = !report.is_as_given()
-        && report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested);
-    // Keys in different slots are normal, and their grouping is only a guess.
-    let is_guess = matches!(answer.id, "placed" | "even-masters")
-        && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
-    [Answer::MISSING_VALUE, Answer::UNCONFIRMED].contains(&answer) || is_suggested_resize || is_guess
+/// Whether the result rests on a new partition count that the user has not given.
+fn is_suggested_resize(Voice { report, .. }: &Voice) -> bool {
+    !report.is_as_given()
+        && report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested)
 }
 
 fn traced_key_matches(voice: &Voice) -> bool {
     let trace = voice.report.trace.as_ref().filter(|_| voice.panel == Panel::Trace);
     trace.is_some_and(|trace| trace.a.partition.is_some() && trace.a.partition == trace.b.partition)
+}
+
+impl Voice<'_> {
+    /// Whether the headline qualifies a result that has no problem, such as a load that is somewhat uneven. Do not show such a result as
+    /// an all-clear, even if the [tone](crate::report::Answer::tone) of its answer is `on`.
+    pub fn has_reservation(&self) -> bool {
+        of_result(self) == Sign::Reserved && !panel::answer(self.report, self.panel).is_problem()
+    }
 }
 
 #[cfg(test)]
@@ -88,7 +79,7 @@ mod tests {
         let (scenario, issues) = link::read("v1:topics=1&panel=redis", Some((keys.concat() + further).as_bytes()));
         let report = report(&scenario, issues);
         let voice = Voice::new(&report, &Words::of(Lang::En));
-        (of_result(&voice), voice.sentence().lead.plain() + &voice.sentence().rest.plain())
+        (of_result(&voice).id(), voice.sentence().lead.plain() + &voice.sentence().rest.plain())
     }
 
     #[test]
@@ -99,8 +90,8 @@ mod tests {
     }
 
     #[test]
-    fn a_repeated_line_is_no_traffic_but_a_weight_is() {
-        assert_eq!(scan(&["cart"], "user:100:cart"), scan(&["cart"], ""));
-        assert!(scan(&["cart"], "user:100:cart,2").1.contains("of the traffic"));
+    fn one_weight_of_two_makes_a_list_traffic() {
+        assert!(scan(&["cart"], "user:99:cart").1.contains("of the keys"));
+        assert!(scan(&["cart"], "user:99:cart,2").1.contains("of the traffic"));
     }
 }

@@ -102,9 +102,8 @@ impl<'a> Voice<'a> {
     /// Ids can contain host names, so omit this for text that will be shared.
     #[must_use]
     pub fn with_client_ids(self, client_ids: &str) -> Self {
-        let fingerprint = self.report.observed.as_ref().and_then(|diagnosis| diagnosis.fingerprint.as_ref());
-        let pasted = fingerprint.and_then(|fingerprint| crate::observed::client_ids::read(client_ids, fingerprint));
-        Self { client_ids: pasted.unwrap_or(self.client_ids), ..self }
+        let client_ids = self.report.observed.as_ref().map(|diagnosis| diagnosis.client_ids_in(client_ids));
+        Self { client_ids: client_ids.unwrap_or_default(), ..self }
     }
 
     /// A formatter that also uses the messages with this suffix.

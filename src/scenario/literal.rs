@@ -1,6 +1,6 @@
 //! Redis keys that are hashed as typed, without a pattern.
 
-use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
+use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
 
 use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
 use crate::{cache::Budget, redis::lookup};
@@ -43,30 +43,10 @@ impl Scenario {
             before.lists_literal_keys() && Rc::ptr_eq(&before.data, &self.data) && before.a.keyed == self.a.keyed
         };
         match before.filter(is_same) {
-            None if self.repeats_in_scan() > 0 => Rc::new(self.data.reweighted(vec![Weight::ONE; self.data.len()])),
-            _ if self.data.columns().len() == 1 && self.repeats_in_scan() == 0 => Rc::clone(&self.data),
+            _ if self.data.columns().len() == 1 => Rc::clone(&self.data),
             Some(before) => Rc::clone(&before.rows),
             None => Budget::unlimited(|budget| self.data.unsalted(&self.a.keyed, budget)),
         }
-    }
-
-    /// The number of keys that occur twice, if they are so few that the list is a scan: `SCAN` can return a key again. Otherwise 0.
-    pub(crate) fn repeats_in_scan(&self) -> u32 {
-        const MIN_KEYS: u64 = 10;
-        const KEYS_PER_REPEAT: u64 = 100;
-        let (data, one) = (&self.data, Weight::ONE.thousandths());
-        let keys = data.len() as u64;
-        let is_list = self.lists_literal_keys()
-            && data.columns().len() == 1
-            && self.drawn.is_none()
-            && self.described().is_none();
-        if !is_list || keys < MIN_KEYS {
-            return 0;
-        }
-        let repeats = (data.total_weights()[0] / one).saturating_sub(keys);
-        let is_scan = (1..=keys.div_ceil(KEYS_PER_REPEAT)).contains(&repeats)
-            && data.rows().all(|(key, weight)| key.is_some() && [one, 2 * one].contains(&weight.thousandths()));
-        if is_scan { repeats as u32 } else { 0 }
     }
 
     /// The keys of the user's commands, if there are no others to list.

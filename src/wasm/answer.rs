@@ -1,18 +1,24 @@
 //! What surrounds the open panel's answer: its sign, its assumed values and the why strip.
 
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::say::{assumed, sign, why::SaidWhy};
+use crate::say::{assumed, key_cards::KeyCard, sign, why::SaidWhy};
 
 #[wasm_bindgen]
 impl View {
     /// The name of the sign before the headline; empty if there is none. `key` is the id of a key whose sentence leads instead.
     pub fn sign(&self, language: &Language, key: Option<u32>) -> String {
-        sign::of_headline(&self.voice(language), key).into()
+        sign::of_headline(&self.voice(language), key).id().into()
+    }
+
+    /// The result on the card of each candidate key column.
+    #[wasm_bindgen(js_name = keyCards)]
+    pub fn key_cards(&self, language: &Language) -> Result<Vec<Ts<KeyCard>>, JsError> {
+        KeyCard::all(&self.voice(language)).into_iter().map(|card| card.into_ts().map_err(JsError::from)).collect()
     }
 
     /// The line that names the assumed values that count as given; may be empty.

@@ -74,6 +74,10 @@ pub struct DrawOptions {
     /// With `lanes`: the width of the list beside them, or 0, and the bottom of the masters' names.
     #[tsify(optional)]
     pub corner: Option<[f64; 2]>,
+    /// Those of pasted consumers. An export has none.
+    #[serde(rename = "clientIds")]
+    #[tsify(optional)]
+    pub client_ids: Option<String>,
 }
 
 #[wasm_bindgen]
@@ -138,6 +142,7 @@ impl View {
             captioned,
             lanes,
             corner,
+            client_ids,
             ..
         } = options;
         let mut backend = Canvas::new(canvas, width, height, ratio).ok_or_else(|| JsError::new("no 2d context"))?;
@@ -151,6 +156,7 @@ impl View {
             is_captioned: captioned == Some(true),
             lanes: lanes.as_deref().unwrap_or_default(),
             corner: corner.unwrap_or_default(),
+            client_ids: client_ids.as_deref().unwrap_or_default(),
         };
         let (hits, has_ghosts) = chart::draw_with(chart, &mut backend, report, &look, &extras)
             .map_err(|_| JsError::new("the canvas refused"))?;

@@ -286,9 +286,20 @@ test("CSV has every row and every key as it is, however many and whatever they h
 });
 
 test("pasted client ids are shown, and are in no link, report or file", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, "", false);
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.drawn = [];
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...at) {
+      window.drawn.push(text);
+      fillText.call(this, text, ...at);
+    };
+  });
   await page.locator("input[type=file]").first().setInputFiles("tests/fixtures/observed/answers/consumer-name.txt");
   await expect(page.getByText(/Its client id is consumer-billing-3/).first()).toBeVisible();
+  await expect.poll(() => page.evaluate(() => window.drawn)).toContain("consumer-billing-3");
+  await expect(page.locator(".fix code")).toBeInViewport({ ratio: 1 });
   const exports = [page.url(), await page.locator("co-partition").evaluate((element) => JSON.stringify(element.report))];
   await openBox(page);
   for (const name of ["save-svg", "save-csv"]) exports.push((await saved(page, act(page, name))).bytes.toString());

@@ -52,6 +52,9 @@ test('topics are added, compared and removed by keyboard', async ({ page }) => {
     await page.locator('.menu:popover-open').getByRole('button', { name }).press('Enter');
     await expect(page.locator('[data-menu="topic-a"]')).toBeFocused();
   };
+  // The broken pair stays selected.
+  await expect(field(page, 'b')).toHaveValue('8');
+  await choose('topic-3', 'Compare and edit topic-3 as B');
   await choose('notifications', 'Compare and edit notifications as B');
   await expect(field(page, 'b')).toHaveValue('8');
   expect((await report(page)).evidence.b.observed).toBe(1);

@@ -127,14 +127,17 @@ fn links_and_markdown_keep_observations_but_no_identities_or_examples() {
 }
 
 #[test]
-fn the_chart_and_the_table_number_consumers_from_zero() {
+fn the_chart_and_the_table_name_a_consumer_without_id_by_a_partition() {
     let report = paste("v1:", &case("group-lag-1.txt"));
     let (words, report) = (Words::of(Lang::En), open(&format!("{}&panel=consumers", report.link)));
     let voice = Voice::new(&report, &words);
     let table = voice.table(voice.tables()[0]).unwrap();
-    assert_eq!((table.columns[0].id.as_str(), table.rows[0].cells[0].plain().as_str()), ("consumer", "0"));
+    assert_eq!(
+        (table.columns[0].id.as_str(), table.rows[0].cells[0].plain().as_str()),
+        ("consumer", "of meter-reads-0")
+    );
     let chart = svg(Chart::Load, &report, &Look::new(Chart::Load, 910.0, voice.labels()));
-    assert!(chart.contains(">consumer 0<") && !chart.contains(&format!(">consumer {}<", table.rows.len())), "{chart}");
+    assert!(chart.contains("meter-reads-0<") && !chart.contains(">consumer 0<"), "{chart}");
 }
 
 #[test]

@@ -43,10 +43,10 @@ function origin({ state, report, words, preview, topicPattern }, presets) {
   ];
 }
 
-/** A preview is no result, so its only sign is that of an open all-clear. @param {Now} now */
+/** A preview is no result, so it has a sign only if that is grey. @param {Now} now */
 function signOf(now) {
   if (!now.preview) return now.sign(typedKey(now)?.id);
-  return now.preview.isNeutral ? 'neutral' : '';
+  return ['neutral', 'luck'].includes(now.preview.sign) ? now.preview.sign : '';
 }
 
 export class Answer {

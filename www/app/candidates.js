@@ -1,6 +1,5 @@
 // In Load, a card for each column of a table that could be the key. They replace the panel's chart, and selecting one sets the key.
 
-import { written } from '../base/paths.js';
 import { ChartView, PASSIVE } from '../figure/chart-view.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
@@ -38,8 +37,8 @@ class Card {
     this.element = el('label', { class: 'candidate' }, head, this.view.element, ' ', this.#result);
   }
 
-  /** @param {KeyCandidate} candidate @param {import('../base/words.js').Words} words */
-  update({ column, isKey, distinct, isHot, isUnique, isIncomplete, load }, words) {
+  /** @param {KeyCandidate} candidate @param {import('../pkg/copartition.js').KeyCard} card @param {import('../base/words.js').Words} words */
+  update({ column, isKey, distinct, isIncomplete }, { sign: mark, result, note }, words) {
     const name = nameOf(column, words);
     this.radio.value = column;
     this.radio.checked = isKey;
@@ -47,17 +46,7 @@ class Card {
     setAttribute(this.#name, 'title', name);
     const count = words.text('candidates.distinct', { n: distinct }, distinct);
     setText(this.#distinct, isIncomplete ? `> ${count}` : count);
-    const skew =
-      load.maxOverMean === null
-        ? ''
-        : words.text('candidates.skew', { ratio: written(load.maxOverMean, 'ratio', words) });
-    const order = words.text(isUnique ? 'candidates.card.noOrder' : 'candidates.card.order', { column: name });
-    const note = isIncomplete ? words.text('candidates.card.incomplete') : order;
-    const mark = sign(isHot === null ? 'random' : isHot ? 'hot' : 'on');
-    patch(this.#result, [
-      mark,
-      el('span', {}, el('b', {}, skew), ' ', el('span', { 'data-incomplete': isIncomplete }, note)),
-    ]);
+    patch(this.#result, [sign(mark), el('span', {}, el('b', {}, result), ' ', el('span', { 'data-incomplete': isIncomplete }, note))]);
   }
 }
 
@@ -83,10 +72,11 @@ export class Candidates {
     this.element.hidden = candidates.length === 0;
     setAttribute(this.element, 'data-many', candidates.length > 3);
     setAttribute(this.element, 'aria-label', words.text('load.keyColumn'));
+    const results = now.keyCards();
     for (const [index, candidate] of candidates.entries()) {
       const card = (this.#cards[index] ??= new Card(index, this.#group, this.#context));
       if (!card.element.parentNode) this.element.append(card.element);
-      card.update(candidate, words);
+      card.update(candidate, results[index], words);
     }
     for (const card of this.#cards.slice(candidates.length)) card.element.remove();
   }

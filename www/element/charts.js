@@ -92,7 +92,7 @@ export class Charts {
 
   /** @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {Pick | null} focus */
   draw(chart, canvas, size, focus) {
-    const { host, session, room, loop, pointer } = this.#context;
+    const { host, session, room, loop, pointer, store } = this.#context;
     const view = session.drawn;
     // Far from the screen it is drawn later. A static figure asks for its engine again when its width changes.
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
@@ -110,6 +110,7 @@ export class Charts {
       // Once the marks have arrived, their earlier positions go.
       gone: session.preview || (showsOneState && gone >= 1) ? -1 : gone,
       traceless: showsOneState,
+      clientIds: store.scenario.clientIds,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
   }

@@ -14,7 +14,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {import('../pkg/copartition.js').Way[]} ways the fixes in display order
  * @property {number} maxSaltBuckets 0 unless the fix is a salt
  * @property {number} leastHotSalt the best number of buckets if a partition is hot with every number, or else 0
- * @property {boolean} isNeutral whether it is a join's all-clear that is still open
+ * @property {string} sign that of the result with the fix
  * @property {boolean} isBefore whether the side without the fix is selected
  * @property {{report: Report, said: Said}} drawn the selected side
  */
@@ -28,6 +28,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {Preview | null} preview
  * @property {(id: string) => import('../base/engine.js').Table | undefined} table
  * @property {(id: number) => Report['keys']['rows'][number] | undefined} keyRow also of a key that only a table lists
+ * @property {() => import('../pkg/copartition.js').KeyCard[]} keyCards
  * @property {(pick: Pick) => string} describe what a mark means
  * @property {(fix: string) => string[]} risks the main one first
  * @property {() => string | undefined} goal what the fixes are for
@@ -81,6 +82,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS, clientIds)),
+    keyCards: () => session.view?.keyCards(session.speech.language) ?? [],
     keyRow: (id) => session.view?.keyRow(id),
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
@@ -133,7 +135,7 @@ function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, 
     ways: view.ways(language, preview),
     maxSaltBuckets: preview.maxSaltBuckets,
     leastHotSalt: preview.leastHotSalt ?? 0,
-    isNeutral: preview.sign(language) === 'neutral',
+    sign: preview.sign(language),
     isBefore: showsBefore,
     drawn: { report: showsBefore ? drawn.shownReport() : report, said: drawn.say(language) },
   };

@@ -138,7 +138,7 @@ export class Importer {
   async #addRecording(blob, alone, signal) {
     const current = this.#actions.recording();
     const earlier = current && this.#recordings.get(current);
-    const text = earlier ? new Blob([earlier, '\n', blob]) : blob;
+    const text = earlier ? new Blob([earlier, '\nOK\n', blob]) : blob;
     const all = earlier ? (await this.#reader.detect(text, signal)).recording : alone;
     signal.throwIfAborted();
     if (!all?.needsChanges) return false;

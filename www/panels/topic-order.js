@@ -34,7 +34,7 @@ export function selectTopic(actions, id, side) {
 export const removeTopic = (actions, id) =>
   rearrange(actions, (order) => order.filter((index) => index !== topicIndex(id)));
 
-/** Adds a topic, which becomes topic B. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions @param {string} [kind] the join of a second topic */
+/** Adds a topic, which becomes topic B unless the pair is broken. In an own scenario its partition count is assumed; in an example it copies topic A. @param {Actions} actions @param {string} [kind] the join of a second topic */
 export function addTopic(actions, kind = 'keyed') {
   const { report } = actions.current();
   const { settings, link } = report;
@@ -52,6 +52,7 @@ export function addTopic(actions, kind = 'keyed') {
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
   const join = count === 2 ? [`join=${kind}`] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
+  const isBroken = report.verdict.id !== 'topics-differ' && report.verdict.lights.some(({ needed, on }) => needed && !on);
   // Consumers shows all topics in the order entered.
-  if (count > 2 && settings.panel !== 'consumers') selectTopic(actions, id, 'b');
+  if (count > 2 && !isBroken && settings.panel !== 'consumers') selectTopic(actions, id, 'b');
 }

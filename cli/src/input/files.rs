@@ -181,7 +181,8 @@ fn record(mut file: Inside, recorder: &mut Recorder) -> Result {
     loop {
         file.piece(HEAD_BYTES, &mut piece)?;
         if piece.is_empty() {
-            recorder.feed(b"\n");
+            // A further file is a recording of its own.
+            recorder.feed(b"\nOK\n");
             return Ok(());
         }
         recorder.feed(&piece);

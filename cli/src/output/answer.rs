@@ -81,7 +81,7 @@ impl Layout<'_> {
 
 fn headline(document: &mut Document, report: &Report, voice: &Voice, tone: &str, words: &Words) {
     let style = match tone {
-        "on" => GREEN,
+        "on" if !voice.has_reservation() => GREEN,
         "luck" => YELLOW,
         "off" => RED,
         _ => PLAIN,

@@ -234,3 +234,64 @@ fn goka_needs_a_hash_constructor_only_beside_another_partitioner() {
     assert!(join("kafka-connect").contains("func() hash.Hash32"));
     assert!(!join("goka").contains("Hash32"));
 }
+
+#[test]
+fn advice_fits_the_client_and_the_assignor_of_the_input() {
+    let clients = "- --a-client kafka-go --b-client kafka-go";
+    check(clients, "alternating-go.txt", "two topics share", ["kafka-go", "java-round-robin"], "KAFKA-9965");
+    let state = "round-robin-already-state.txt";
+    check(
+        "round-robin-already.txt -",
+        state,
+        "client version",
+        ["RoundRobinAssigner", "range"],
+        "Select the round-robin",
+    );
+    check("- -p 3 --client filebeat", "beats-version.txt", "Beats 7.13", ["filebeat", "java"], "written by Java");
+}
+
+#[test]
+fn a_cause_is_not_certain_while_another_fits() {
+    assert!(answer("loop-healthy.txt", "").contains("Confidence: low"));
+    let idle = answer("topic-left-out.txt topic-left-out-members.txt", "");
+    assert!(idle.starts_with("2 of 4 consumers are idle, although") && !idle.contains("Reduce the group"), "{idle}");
+    assert!(answer("rebalance-failed.txt", "").starts_with("The rebalance stopped with an error."));
+    check("-", "path-as-command.txt", "MGET had", ["r.mget", "r.lcs"], "LCS had");
+}
+
+#[test]
+fn another_partition_count_is_tried_with_any_number_of_keys() {
+    let text = answer("load -p 31 --client spring-cloud-stream --pattern <1..100001>", "");
+    assert!(text.contains("Increase my-topic to"), "{text}");
+}
+
+#[test]
+fn only_a_call_in_source_code_has_variables_and_unknown_escapes() {
+    for tag in ["#{id}", "${id}", "{$id}", r"{m\u00fcsli}", r"{m\xfcsli}"] {
+        let call = answer("-", &format!("redis.mget(\"a:{tag}\", \"b:{tag}\")\n"));
+        assert!(!call.contains("The command runs") && !call.contains("CROSSSLOT:"), "{call}");
+        assert!(answer("-", &format!("MGET a:{tag} b:{tag}\n")).starts_with("The command runs"), "{tag}");
+    }
+    assert!(
+        answer("-", "redis.mset(\"{a}\\t1\", \"$value\", \"{a}$2\", \"\\u00fc\")\n").starts_with("The command runs")
+    );
+}
+
+#[test]
+fn a_repeated_line_of_a_scan_is_no_traffic_but_a_weight_is() {
+    let scan = (100..400).map(|id| format!("user:{id}\n")).collect::<Vec<_>>().concat();
+    let repeated = answer("redis --keys -", &format!("{scan}user:100\n"));
+    assert!(repeated.contains("1 line skipped") && !repeated.contains("of the traffic"), "{repeated}");
+    let weighted = format!("key,count\n{}user:99,2\n", scan.replace('\n', ",1\n"));
+    assert!(answer("redis --keys -", &weighted).contains("of the traffic"));
+}
+
+#[test]
+fn a_recording_claims_only_what_its_lines_show() {
+    let tagged = |files: &str| answer(&format!("redis --tag auto --keys {files}"), "");
+    let renamed = tagged("prefix-not-renamed.txt");
+    assert!(renamed.lines().any(|line| line.split_whitespace().take(2).eq(["chores", "{chores}"])), "{renamed}");
+    assert!(renamed.contains("2 distinct transactions and scripts"));
+    assert!(tagged("cut-recording.txt --keys cut-recording-next.txt").starts_with("With these tags"));
+    assert!(!tagged("only-lua.txt").contains("need no hash tags"));
+}

@@ -51,7 +51,7 @@ const MEAN_STROKE: f64 = 1.5;
 const FOOTER_OFFSET: f64 = 11.0;
 
 /// A consumer's label: `consumer 3`, or `3` without the noun.
-pub(in crate::chart) fn consumer_label(labels: &Labels, number: u32, with_noun: bool) -> String {
+pub(super) fn consumer_label(labels: &Labels, number: u32, with_noun: bool) -> String {
     if with_noun { format!("{} {number}", labels.member()) } else { number.to_string() }
 }
 

@@ -25,7 +25,7 @@ pub struct Options {
     pub partition: Option<String>,
     /// Whether to decode keys from base64; `None` decodes them only if the input's format is known to encode them.
     pub base64: Option<bool>,
-    /// Whether the keys are for Redis, where `|` is a common separator inside a key.
+    /// Whether the keys are for Redis, where `|` is a common separator inside a key, and `SCAN` can list a key twice.
     pub is_redis: bool,
 }
 

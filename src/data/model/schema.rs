@@ -51,6 +51,8 @@ pub struct Shape {
     pub(crate) titles: u32,
     /// Whether `NULL` and its like stand for nothing, which they do not where this page has written the file.
     pub(crate) has_nulls: bool,
+    /// Whether it is a list of Redis keys, one per line.
+    pub(crate) may_be_scan: bool,
 }
 
 /// A column of the input, as detected from a sample of its rows.

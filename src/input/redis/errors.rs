@@ -80,8 +80,10 @@ pub fn is_predis_crossslot(line: &str) -> bool {
 fn named_command(lines: &[&str]) -> Option<String> {
     /// These count only in capitals or in quotes.
     const WORDS: [&str; 8] = ["copy", "del", "eval", "exists", "rename", "touch", "unlink", "watch"];
+    // The folders of a path name no command.
+    let words = lines.iter().flat_map(|line| line.split(' ')).filter_map(|word| word.rsplit(['/', '\\']).next());
     let tokens: BTreeSet<_> =
-        lines.iter().flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '\''))).collect();
+        words.flat_map(|word| word.split(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '\''))).collect();
     let is_prose =
         |token: &&str| token.contains(char::is_lowercase) && WORDS.iter().any(|word| token.eq_ignore_ascii_case(word));
     let names = tokens.into_iter().filter(|token| !is_prose(token)).map(|token| token.trim_matches('\''));

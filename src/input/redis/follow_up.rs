@@ -13,7 +13,7 @@ use crate::{
         pattern::Pattern,
         text::{is_banner, mentions, number},
     },
-    observed::{Field, Note, Source, SourceKind, source::MAX_VALUE},
+    observed::{Field, Note, Source, SourceKind, source::ClusterError, source::MAX_VALUE},
 };
 
 /// A node's address in a prompt, in `--cluster call`, in `-u`, or as `-h` and `-p`.
@@ -123,6 +123,9 @@ pub fn rejected_commands(lines: &[&str]) -> Option<Source> {
 pub fn rebalance(lines: &[&str]) -> Option<Source> {
     if !mentions(lines, "Rebalancing across |No rebalancing needed") {
         return None;
+    }
+    if mentions(lines, "replied with error|*** clusterManagerMoveSlot") {
+        return Some(super::errors::source(ClusterError::RebalanceFailed.id(), &[]));
     }
     let mut source = Source::new(SourceKind::Rebalance);
     for [slots, from, to] in lines.iter().filter_map(|line| MOVE.groups(line)) {

@@ -151,6 +151,13 @@ pub(crate) enum Wording {
     /// `piped-keys` with only one of its two faults.
     PipedBatch,
     PipedListing,
+    /// `command-failed` for `--cluster rebalance`.
+    RebalanceFailed,
+    /// `alternating` if the producer is not Java's, and takes turns or does not.
+    AlternatingInTurns,
+    AlternatingByKey,
+    /// `idle-members` while some partitions have no consumer.
+    IdleBesideUnassigned,
     /// `idle-members` in Kafka Streams.
     IdleStreamThreads,
     /// The same, while other threads may have several tasks.

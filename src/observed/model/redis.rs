@@ -89,6 +89,7 @@ pub enum Error<'a> {
     Reply(&'a str),
     /// An error code without its command.
     Other(&'a str),
+    RebalanceFailed,
     RedirectLoop,
     NodesDisagree,
     Moved(Redirect<'a>),
@@ -332,6 +333,7 @@ fn error(source: &Source, has_command: bool) -> Option<Error<'_>> {
         SourceKind::RedisError => match ClusterError::from_id(&fact?.name)? {
             ClusterError::Moved => Error::Moved(redirect()?),
             ClusterError::Ask => Error::Ask(redirect()?),
+            ClusterError::RebalanceFailed => Error::RebalanceFailed,
             ClusterError::RedirectLoop => Error::RedirectLoop,
             ClusterError::NodesDisagree => Error::NodesDisagree,
             ClusterError::TryAgain => Error::TryAgain,

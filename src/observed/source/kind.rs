@@ -290,5 +290,6 @@ choice! {
         OtherDatabase = "other-database",
         /// A shell pipeline feeds keys to redis-cli. Values, 0 or 1: whether one command gets many, and whether they are one node's.
         PipedKeys = "piped-keys",
+        RebalanceFailed = "rebalance-failed",
     }
 }

@@ -44,12 +44,43 @@ pub(super) fn commands(line: &[u8], text: &[u8], has_script: bool) -> Vec<Vec<Ve
     found
 }
 
-/// The command that a statement sends; `None` if a key is a variable.
+/// The command that a statement sends; `None` unless the source shows the bytes of every key.
 fn command(line: &[u8], text: &[u8], has_script: bool) -> Option<Vec<Vec<u8>>> {
     // The last call that is a command: `pipe.get("a")` within another call is the one that is sent.
     let opened = line.iter().enumerate().rev().filter(|(_, byte)| **byte == b'(').map(|(at, _)| at);
     let is_in_script = |at: usize| has_script && SCRIPT_CALLS.iter().any(|name| line[..at].ends_with(name.as_bytes()));
-    opened.filter(|at| !is_in_script(*at)).find_map(|at| called(line.get(..at)?, text.get(at + 1..)?))
+    let words = opened.filter(|at| !is_in_script(*at)).find_map(|at| called(line.get(..at)?, text.get(at + 1..)?))?;
+    let Found::Command(command) = find(&words) else { return Some(words) };
+    let misread = with_unknown_escapes(text.get(..line.len() + MAX_CALL_BYTES).unwrap_or(text));
+    let is_unknown = |key: &Vec<u8>| is_interpolated(key) || misread.contains(key);
+    let has_unknown_key = command.positions(&words).iter().filter_map(|at| words.get(*at as usize)).any(is_unknown);
+    (!has_unknown_key).then_some(words)
+}
+
+/// Whether a string has a variable in some language: `#{id}`, `${id}` or `$id`.
+fn is_interpolated(string: &[u8]) -> bool {
+    string.windows(2).any(|pair| matches!(pair, [b'#' | b'$', b'{'] | [b'$', b'a'..=b'z' | b'A'..=b'Z' | b'_']))
+}
+
+/// What [`string`] makes of the literals with an escape that it does not decode, or whose bytes depend on the language.
+fn with_unknown_escapes(mut text: &[u8]) -> Vec<Vec<u8>> {
+    let mut found = Vec::new();
+    while let Some(start) = text.iter().position(|byte| b"\"'`".contains(byte)) {
+        let Some((value, rest)) = string(&text[start..]) else { break };
+        let mut literal = &text[start..text.len() - rest.len()];
+        while let Some(at) = literal.iter().position(|byte| *byte == b'\\') {
+            match (text[start], &literal[at + 1..]) {
+                (b'"', [b'"' | b'\\' | b'n' | b'r' | b't', after @ ..] | [b'x', b'0'..=b'7', after @ ..])
+                | (b'\'', [b'\'', after @ ..]) => literal = after,
+                _ => {
+                    found.push(value);
+                    break;
+                }
+            }
+        }
+        text = rest;
+    }
+    found
 }
 
 fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {

@@ -80,11 +80,17 @@ mod tests {
 
     #[test]
     fn a_recording_survives_as_bytes_and_a_part_of_them_is_rejected() {
-        let commands = ["RENAME a b", "NOSUCH x", "MOVE a 2", "MGET c a"];
+        let commands = ["RENAME a b", "NOSUCH x", "MOVE a 2", "MGET c a", "MULTI", "GET d", "GET e", "EXEC"];
         let recording =
             Recording::of_commands(commands.into_iter().map(|line| line.split(' ').map(Vec::from).collect()));
+        let recording = Recording { builds_names: true, ..recording };
+        assert!(
+            recording.units.iter().any(|unit| unit.is_batch)
+                && !recording.busiest.is_empty()
+                && !recording.obstacles.is_empty()
+        );
         let bytes = recording.to_bytes();
-        assert_eq!((recording.units.len(), Recording::from_bytes(&bytes)), (2, Some(recording)));
+        assert_eq!((recording.units.len(), Recording::from_bytes(&bytes)), (3, Some(recording)));
         assert!((0..bytes.len()).all(|length| Recording::from_bytes(&bytes[..length]).is_none()));
     }
 }

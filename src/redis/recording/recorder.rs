@@ -63,7 +63,7 @@ pub(crate) struct Traffic {
     pub by_slot: BTreeMap<u16, u64>,
 }
 
-/// Reads `MONITOR` output in pieces of any size, and skips other lines.
+/// Reads `MONITOR` output in pieces of any size, and skips other lines. The reply `OK` starts a further recording.
 #[derive(Default)]
 pub struct Recorder {
     partial_line: Vec<u8>,
@@ -74,6 +74,8 @@ pub struct Recorder {
     transactions: BTreeMap<Vec<u8>, Transaction>,
     /// The latest call and its client. A script's commands follow it.
     latest: Option<(Vec<u8>, Call)>,
+    /// The number of script commands before any client's, and a key of the first.
+    before_first_call: Option<(u32, Vec<u8>)>,
     /// Caches the search of the command table.
     commands: BTreeMap<Vec<u8>, Found>,
     unknown_commands: u32,
@@ -96,10 +98,7 @@ impl Recorder {
     /// Ends the input. A transaction without its `EXEC` links no keys.
     pub fn finish(mut self) -> Recording {
         self.end_line();
-        self.end_call();
-        for transaction in mem::take(&mut self.transactions).into_values() {
-            self.add_separately(transaction.calls);
-        }
+        self.end_recording();
         let busiest = self.busiest();
         let (mut keys, mut indexes) = (Vec::new(), vec![None; self.keys.len()]);
         for (name, key) in self.keys {
@@ -142,6 +141,16 @@ impl Recorder {
             .collect()
     }
 
+    fn end_recording(&mut self) {
+        if let (Some((count, example)), None) = (self.before_first_call.take(), &self.latest) {
+            self.obstacles.add(ObstacleKind::UnloggedCall, count, &example);
+        }
+        self.end_call();
+        for transaction in mem::take(&mut self.transactions).into_values() {
+            self.add_separately(transaction.calls);
+        }
+    }
+
     fn end_line(&mut self) {
         let line = cleaned(&mem::take(&mut self.partial_line));
         self.add_line(&line);
@@ -149,6 +158,9 @@ impl Recorder {
 
     /// `TIME [DATABASE CLIENT] "WORD"…`
     pub(crate) fn add_line(&mut self, line: &[u8]) {
+        if line.trim_ascii() == b"OK" {
+            return self.end_recording();
+        }
         let Some(words) = pasted::monitored(line) else { return };
         let mut fields = line.trim_ascii_start().split(|byte| *byte == b' ').skip(1);
         let [database, client] = [fields.next(), fields.next()].map(Option::unwrap_or_default);
@@ -198,7 +210,7 @@ impl Recorder {
             }
             Some(_) => self.obstacles.add(ObstacleKind::UnloggedCall, 1, example),
             // The recording starts within a script.
-            None => {}
+            None => self.before_first_call.get_or_insert_with(|| (0, example.into())).0 += 1,
         }
         self.add_separately([command]);
     }

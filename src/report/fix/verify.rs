@@ -191,7 +191,7 @@ fn leaves_out_topics(fixed: &Scenario, fix: &Fix) -> bool {
 }
 
 /// The work that measuring one fix may take in a full report. One unit is the cost of routing one row of keys.
-pub(in crate::report) const WORK_LIMIT: usize = 100_000;
+const WORK_LIMIT: usize = 100_000;
 /// Replaces [`WORK_LIMIT`] in a preview, which is computed while the user is still changing settings.
 const PREVIEW_WORK_LIMIT: usize = 500;
 /// A rebalance is estimated at one unit of work per partition for every this many consumers.

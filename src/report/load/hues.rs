@@ -14,7 +14,7 @@ use crate::{
 /// Looks up the colours of one topic's keys.
 pub(in crate::report) struct Hues {
     /// The keys without their salt, in one column; `None` if the topic is not salted.
-    unsalted_keys: Option<Rc<Table>>,
+    pub(super) unsalted_keys: Option<Rc<Table>>,
 }
 
 impl Hues {

@@ -9,6 +9,7 @@ use super::{
     HeavyKey, HotKey, NoKey, PartitionRow, TopicLoad, bars,
     expected::{self, Expected},
     traffic::Traffic,
+    traits::KeyTraits,
     verdict,
 };
 use crate::{
@@ -67,6 +68,7 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
         busiest_key_share,
         hot_keys: if verdict == Some(Skew::HotKey.id()) { hot_keys(traffic) } else { Vec::new() },
         is_small_sample,
+        traits: KeyTraits::of(traffic, is_unique),
         idle: load.idle(),
         gini: load.gini(),
         deviation: load.deviation(),

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, PanelModel, Report, ReportUpdate, Resumable,
+    Context, PanelModel, Report, ReportUpdate, Resumable, Sign, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -32,10 +32,10 @@ pub(crate) enum AlignmentAnswer {
     Compared(MappingAnswer),
 }
 
-impl From<AlignmentAnswer> for Answer {
+impl From<AlignmentAnswer> for Signed {
     fn from(answer: AlignmentAnswer) -> Self {
         match answer {
-            AlignmentAnswer::OneTopic => Self::undecided("one-topic"),
+            AlignmentAnswer::OneTopic => Self::undecided("one-topic").with_sign(Sign::None),
             AlignmentAnswer::NotJoined => Self::undecided("not-joined"),
             AlignmentAnswer::Compared(answer) => answer.into(),
         }

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, PanelModel, Report,
+    Context, Fix, PanelModel, Report, Sign, Signed,
     mapping::{self, MappingAnswer},
 };
 use crate::{
@@ -28,7 +28,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
         together @ (ConsumersAnswer::KeysTogether | ConsumersAnswer::EqualPartitions)
             if report.settings.is_joined_by_key() && depends_on_history(report) =>
         {
-            Answer::risk(Answer::from(together).id)
+            Signed::risk(Signed::from(together).answer.id)
         }
         answer => answer.into(),
     },
@@ -81,22 +81,22 @@ pub(crate) enum ConsumersAnswer {
 }
 
 // The ids are released, and keep older wording: a "member" is a consumer, and a "pair" is one key in both topics.
-impl From<ConsumersAnswer> for Answer {
+impl From<ConsumersAnswer> for Signed {
     fn from(answer: ConsumersAnswer) -> Self {
         match answer {
             ConsumersAnswer::NoKeys => Self::NO_KEYS,
             ConsumersAnswer::ShareGroup => Self::good("members-share"),
             ConsumersAnswer::ShareGroupBreaksJoin => Self::problem("pairs-shared"),
             ConsumersAnswer::IdleConsumers => Self::problem("idle-members"),
-            ConsumersAnswer::SingleKey => Self::good("placed"),
+            ConsumersAnswer::SingleKey => Self::good("placed").with_sign(Sign::None),
             ConsumersAnswer::HotConsumer => Self::problem("hot-member"),
             ConsumersAnswer::Balanced => Self::good("even-members"),
             ConsumersAnswer::Unassigned(answer) => answer.into(),
-            ConsumersAnswer::KeysSplit | ConsumersAnswer::PartitionsSplit => Self::problem("pairs-parted"),
-            ConsumersAnswer::CountsDiffer => Self::problem("count-differs"),
+            ConsumersAnswer::KeysSplit | ConsumersAnswer::PartitionsSplit => Self::mismatch("pairs-parted"),
+            ConsumersAnswer::CountsDiffer => Self::mismatch("count-differs"),
             ConsumersAnswer::EqualPartitions => Self::good("even-partitions"),
             ConsumersAnswer::UnequalPartitions => Self::risk("uneven-partitions"),
-            ConsumersAnswer::TopicsDiffer => Self::problem("topics-differ"),
+            ConsumersAnswer::TopicsDiffer => Self::mismatch("topics-differ"),
             ConsumersAnswer::KeysTogether => Self::good("pairs-together"),
         }
     }

@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable,
+    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Signed,
     plan::{self, PlanAnswer},
     when_report_is_built,
 };
@@ -53,7 +53,7 @@ pub(crate) enum LagAnswer {
     NoLag,
 }
 
-impl From<LagAnswer> for Answer {
+impl From<LagAnswer> for Signed {
     fn from(answer: LagAnswer) -> Self {
         match answer {
             LagAnswer::NotEvaluated(answer) => answer.into(),

@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario,
+    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Signed,
     producer::{self, ProducerAnswer},
     when_report_is_built,
 };
@@ -23,7 +23,7 @@ use crate::{
     report::{
         MANY, Placements, TopicLoad,
         context::Detail,
-        fix::{WORK_LIMIT, count::resize, is_clearly_lower},
+        fix::{count::resize, is_clearly_lower},
         load::{self, ChoiceRow},
         plan,
     },
@@ -120,7 +120,7 @@ pub(crate) enum LoadAnswer {
     Measured(Skew),
 }
 
-impl From<LoadAnswer> for Answer {
+impl From<LoadAnswer> for Signed {
     fn from(answer: LoadAnswer) -> Self {
         match answer {
             LoadAnswer::NoKeys => Self::NO_KEYS,
@@ -302,10 +302,6 @@ fn most_even_count(
     id: TopicId,
     load: &TopicLoad,
 ) -> Resumable<Option<u32>> {
-    // Even a full report does not search with more keys than it would measure a fix with.
-    if scenario.rows.len() > WORK_LIMIT {
-        return Ok(None);
-    }
     let current = scenario.pair_topic(id).partitions.get();
     let highest = (current + current.min(MAX_ADDED_PARTITIONS)).min(MAX_PARTITIONS);
     let counts: Vec<u32> = (current + 1..=highest).collect();

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Answer, Fix, PanelModel, Report};
+use super::{Fix, PanelModel, Report, Sign, Signed};
 use crate::{
     report::{
         dependency::{self, Dependency, Need},
@@ -32,16 +32,16 @@ pub(crate) enum MappingAnswer {
     Verdict(VerdictKind),
 }
 
-impl From<MappingAnswer> for Answer {
+impl From<MappingAnswer> for Signed {
     fn from(answer: MappingAnswer) -> Self {
         match answer {
             MappingAnswer::NoKeys => Self::NO_KEYS,
             MappingAnswer::NotComputed => Self::undecided("not-computed"),
-            MappingAnswer::Placed => Self::good("placed"),
+            MappingAnswer::Placed => Self::good("placed").with_sign(Sign::None),
             // `NotNeeded`: this kind of join does not require co-partitioning.
             MappingAnswer::Verdict(kind @ (VerdictKind::Aligned | VerdictKind::NotNeeded)) => Self::good(kind.id()),
             MappingAnswer::Verdict(kind @ VerdictKind::AlignedByLuck) => Self::risk(kind.id()),
-            MappingAnswer::Verdict(kind) => Self::problem(kind.id()),
+            MappingAnswer::Verdict(kind) => Self::mismatch(kind.id()),
         }
     }
 }
@@ -95,7 +95,7 @@ pub(super) fn dependencies(report: &Report, need: Need) -> Vec<Dependency> {
 /// The co-partitioning fixes, if the answer is a problem. They concern topics A and B, so none helps if another topic is at fault.
 pub(super) fn offered_fixes(report: &Report) -> Vec<&Fix> {
     // `TopicsDiffer` means that a topic other than A and B is not co-partitioned.
-    let is_about_other_topics = report.answer == Answer::from(MappingAnswer::Verdict(VerdictKind::TopicsDiffer));
+    let is_about_other_topics = report.answer == Signed::from(MappingAnswer::Verdict(VerdictKind::TopicsDiffer)).answer;
     if !report.answer.is_problem() || is_about_other_topics {
         return Vec::new();
     }

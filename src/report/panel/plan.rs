@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario,
+    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -70,7 +70,7 @@ pub(crate) enum PlanAnswer {
     Recommends(PlanAction),
 }
 
-impl From<PlanAnswer> for Answer {
+impl From<PlanAnswer> for Signed {
     fn from(answer: PlanAnswer) -> Self {
         match answer {
             PlanAnswer::NeedsKeys => Self::NEEDS_KEYS,

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Finding, Fix, PanelModel, Report, ReportUpdate, Resumable, Scenario, when_report_is_built,
+    Context, Finding, Fix, PanelModel, Report, ReportUpdate, Resumable, Scenario, Sign, Signed, when_report_is_built,
 };
 use crate::report::{
     dependency::{self, Dependency, Need},
@@ -61,25 +61,25 @@ pub(crate) enum ProducerAnswer {
 }
 
 // The ids are released, and keep older wording: a "rule" is a partitioner, and a "writer" is a producer.
-impl From<ProducerAnswer> for Answer {
+impl From<ProducerAnswer> for Signed {
     fn from(answer: ProducerAnswer) -> Self {
         match answer {
-            ProducerAnswer::NoRecords => Self::undecided("nothing-seen"),
+            ProducerAnswer::NoRecords => Self::undecided("nothing-seen").with_sign(Sign::None),
             ProducerAnswer::NoKeys => Self::NO_KEYS,
             ProducerAnswer::TooFewKeys => Self::undecided("few-records"),
             ProducerAnswer::NoPartitionerFits => Self::undecided("no-rule"),
             ProducerAnswer::Identified => Self::good("identified"),
             ProducerAnswer::Join(Join::Aligned) => Self::good("written-alike"),
-            ProducerAnswer::Join(Join::Broken(_)) => Self::problem("written-apart"),
+            ProducerAnswer::Join(Join::Broken(_)) => Self::mismatch("written-apart"),
             ProducerAnswer::Join(Join::Undecided(_)) => Self::undecided("undecided"),
-            ProducerAnswer::Fault(fault, _) => Self::problem(match fault {
-                Fault::NoKeys => "null-keys",
-                Fault::MixedKeys(_) => "mixed-keys",
-                Fault::Pinned(_) => "one-partition",
-                Fault::SeveralProducers => "several-writers",
-                Fault::SplitKeys => "split-keys",
-                Fault::EarlierCount(_) => "earlier-count",
-            }),
+            ProducerAnswer::Fault(fault, _) => match fault {
+                Fault::NoKeys => Self::problem("null-keys"),
+                Fault::MixedKeys(_) => Self::problem("mixed-keys"),
+                Fault::Pinned(_) => Self::problem("one-partition"),
+                Fault::SeveralProducers => Self::mismatch("several-writers"),
+                Fault::SplitKeys => Self::problem("split-keys"),
+                Fault::EarlierCount(_) => Self::problem("earlier-count"),
+            },
         }
     }
 }

@@ -4,7 +4,7 @@
 
 use alloc::{boxed::Box, vec::Vec};
 
-use super::{Answer, Context, Fix, PanelModel, Report, ReportUpdate, Resumable, when_report_is_built};
+use super::{Context, Fix, PanelModel, Report, ReportUpdate, Resumable, Signed, when_report_is_built};
 use crate::report::{
     TopicSettings,
     dependency::{self, Dependency, Need},
@@ -99,7 +99,7 @@ pub(crate) enum RecordsAnswer {
     StaleValue,
 }
 
-impl From<RecordsAnswer> for Answer {
+impl From<RecordsAnswer> for Signed {
     fn from(answer: RecordsAnswer) -> Self {
         match answer {
             RecordsAnswer::NoKeys => Self::NO_KEYS,
@@ -111,10 +111,10 @@ impl From<RecordsAnswer> for Answer {
             RecordsAnswer::NotComputed => Self::undecided("not-computed"),
             RecordsAnswer::LookupsHit => Self::good("lookups-hit"),
             RecordsAnswer::LookupsHitByLuck => Self::risk("lookups-hit-by-luck"),
-            RecordsAnswer::LookupsMiss => Self::problem("lookups-miss"),
+            RecordsAnswer::LookupsMiss => Self::mismatch("lookups-miss"),
             RecordsAnswer::OrderKept => Self::good("order-kept"),
             RecordsAnswer::OrderKeptByLuck => Self::risk("order-by-luck"),
-            RecordsAnswer::StaleValue => Self::problem("stale-value"),
+            RecordsAnswer::StaleValue => Self::mismatch("stale-value"),
         }
     }
 }

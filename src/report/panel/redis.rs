@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Finding, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario,
+    Context, Finding, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
     when_report_is_built,
 };
 use crate::judge::balance as judge;
@@ -25,7 +25,7 @@ use crate::scenario::{Setting, TopicId, link};
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
-    answer: |report| answer(report).into(),
+    answer: signed,
     dependencies,
     fixes,
     offered_fixes,
@@ -90,7 +90,7 @@ pub(crate) enum RedisAnswer {
     HasObstacle,
 }
 
-impl From<RedisAnswer> for Answer {
+impl From<RedisAnswer> for Signed {
     fn from(answer: RedisAnswer) -> Self {
         match answer {
             RedisAnswer::CommandsAccepted => Self::good("answered"),
@@ -98,22 +98,31 @@ impl From<RedisAnswer> for Answer {
             RedisAnswer::WatchSharesMaster => Self::risk("answered"),
             RedisAnswer::UndeclaredKey => Self::problem("undeclared-key"),
             RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots | RedisAnswer::GroupsSpanSlots => {
-                Self::problem("crossslot")
+                Self::mismatch("crossslot")
             }
             RedisAnswer::CommandRejected | RedisAnswer::HasObstacle => Self::problem("refused"),
             RedisAnswer::NeedsKeys => Self::NEEDS_KEYS,
             RedisAnswer::NoKeys => Self::NO_KEYS,
             RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
             RedisAnswer::GuessedGroups => Self::undecided("one-slot"),
-            RedisAnswer::AsksForPart => Self::undecided("placed"),
+            RedisAnswer::AsksForPart => Self::undecided("placed").with_sign(Sign::None),
             RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven) => {
                 Self::problem("uneven-masters")
             }
-            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good("placed"),
+            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good("placed").with_sign(Sign::None),
             RedisAnswer::LiteralKeys(Balance::Even) => Self::good("even-masters"),
             RedisAnswer::LiteralKeys(Balance::HotTag) => Self::problem("hot-tag"),
         }
     }
+}
+
+fn signed(report: &Report) -> Signed {
+    let answer = answer(report);
+    // Keys in different slots are normal, and their grouping is only a guess.
+    let is_guess =
+        matches!(answer, RedisAnswer::AsksForPart | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even))
+            && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
+    if is_guess { Signed::from(answer).with_sign(Sign::Undecided) } else { answer.into() }
 }
 
 /// How literal keys are spread over the masters.

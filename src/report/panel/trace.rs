@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Panel, PanelModel, Report, ReportUpdate, Resumable,
+    Context, Panel, PanelModel, Report, ReportUpdate, Resumable, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -40,7 +40,7 @@ pub(crate) enum TraceAnswer {
     Slot,
 }
 
-impl From<TraceAnswer> for Answer {
+impl From<TraceAnswer> for Signed {
     fn from(answer: TraceAnswer) -> Self {
         match answer {
             TraceAnswer::NeedsKeys => Self::NEEDS_KEYS,

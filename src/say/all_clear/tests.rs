@@ -21,7 +21,7 @@ fn voice(report: &Report) -> Voice<'_> {
 /// The sign and the second line.
 fn answer(fields: &str) -> (&'static str, String) {
     let report = as_given(fields);
-    (sign::of_result(&voice(&report)), voice(&report).sentence().rest.plain())
+    (sign::of_result(&voice(&report)).id(), voice(&report).sentence().rest.plain())
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn a_problem_has_its_sign_and_its_fixes() {
     let voice = voice(&report);
     assert_eq!(voice.sentence().lead.plain(), "Only 1 of 5 keys has matching partitions.");
     assert_eq!(voice.assumptions().plain(), "Assumed: 6 vs 8 partitions, the Java client and text keys.");
-    assert_eq!(sign::of_result(&voice), "off");
+    assert_eq!(sign::of_result(&voice).id(), "off");
     assert!(voice.verdict().fixes.len() > 1 && voice.verdict().fixes.iter().all(|fix| !fix.set.is_empty()));
 }
 

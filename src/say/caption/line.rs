@@ -28,8 +28,8 @@ pub(super) fn result(voice: &Voice) -> Text {
     }
     let has_condition = voice.is_conditional && is_editable(voice) && !conditional::conditions(voice).is_empty();
     let line = match voice.panel {
-        // The headline states the condition.
-        _ if has_condition => None,
+        // The headline states the condition or the reservation.
+        _ if has_condition || voice.report.reservation(voice.panel).is_some() => None,
         Panel::Mapping => mapping(voice),
         Panel::Load => load(voice),
         Panel::Redis => redis(voice),

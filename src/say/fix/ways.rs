@@ -5,14 +5,19 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{SaidFix, placeholders::target_topic, salt, scope};
+use super::{
+    SaidFix,
+    placeholders::target_topic,
+    promise::{Promise, promises},
+    scope,
+};
 use crate::{
     report::{
-        Fix, Report,
-        fix::{FixKind, Target},
+        Fix,
+        fix::Target,
         panel::{self, plan},
     },
-    say::{Text, Voice, key_names},
+    say::{Voice, key_names, topics},
     scenario::TopicId,
 };
 
@@ -98,40 +103,28 @@ pub(crate) fn all(voice: &Voice) -> Vec<Way> {
     voice.verdict().ranked().into_iter().map(way).collect()
 }
 
-/// The metrics that the fix is for, as far as they were measured.
 fn result(voice: &Voice, fix: &Fix) -> String {
-    let report = voice.report;
-    let (after, topic) = (fix.outcome.map(|outcome| outcome.after), target_topic(fix));
-    let name = voice.topic_name(report.settings.topic(topic));
-    let say = |id, share: Option<f64>| {
-        share.map(|share| voice.message_with(id, &values![share = voice.percent(share), topic = &*name]))
+    let share = |id, share: f64| {
+        let topic = voice.topic_name(voice.report.settings.topic(target_topic(fix)));
+        voice.message_with(id, &values![share = voice.percent(share), topic = topic])
     };
-    let busiest = after.map_or_else(|| salt::skew_after(voice, fix)?.busiest, |after| after.busiest[topic.index()]);
-    let partition = say("way.partition", busiest);
-    let phrases = match fix.target() {
-        Target::Key | Target::Count | Target::Partitioner => {
-            let is_solved = fix.remaining_failures().next().is_none() && fix.kind() != FixKind::AsciiClient;
-            let matches = say("way.matches", after.and_then(|after| after.matches));
-            [matches.or_else(|| is_solved.then(|| voice.message("way.coPartitioned"))), partition]
+    let count = |id, n: u32| voice.plural_message(id, &values![n = n], n);
+    let names_topic = fix.target() == Target::Load && !voice.report.is_single();
+    let phrase = |promise| match promise {
+        Promise::Breaks => {
+            let broken: Vec<_> = voice.report.topics.iter().filter(|topic| fix.breaks.contains(&topic.name)).collect();
+            voice.message_with("way.breaks", &values![topics = topics::list(voice, &broken)])
         }
-        Target::Load if !report.is_single() => [say("way.partition.of", busiest), None],
-        Target::Load | Target::MovedKeys => [partition, None],
-        Target::Consumers => {
-            let keys = after.filter(|_| report.settings.is_joined_by_key()).map(|after| ("way.split", after.split));
-            let count = keys.or(after.map(|after| ("way.idle", after.idle)));
-            let count = count.map(|(id, n)| voice.plural_message(id, &values![n = n], n));
-            [count, say("way.consumer", after.and_then(|after| after.busiest_consumer))]
-        }
-        Target::Capacity => [say("way.consumer", planned_share(report, fix)), None],
-        Target::CrossSlot => [Some(voice.message("way.slot")), None],
+        Promise::Skips => voice.message("way.skips"),
+        Promise::LeavesOut => voice.message("way.leavesOut"),
+        Promise::Matches(matching) => share("way.matches", matching),
+        Promise::CoPartitioned => voice.message("way.coPartitioned"),
+        Promise::BusiestPartition(_, busiest) if names_topic => share("way.partition.of", busiest),
+        Promise::BusiestPartition(_, busiest) => share("way.partition", busiest),
+        Promise::SplitKeys(keys) => count("way.split", keys),
+        Promise::Idle(consumers) => count("way.idle", consumers),
+        Promise::BusiestConsumer(busiest) | Promise::PlannedConsumer(_, busiest) => share("way.consumer", busiest),
+        Promise::OneSlot => voice.message("way.slot"),
     };
-    phrases.iter().flatten().map(Text::plain).collect::<Vec<_>>().join(" · ")
-}
-
-/// The busiest consumer's share of the planned topic.
-fn planned_share(report: &Report, fix: &Fix) -> Option<f64> {
-    let plan = report.plan.as_ref()?;
-    let mut outcomes = [plan::tried_count(plan), Some(plan.recommended)].into_iter().flatten();
-    let at_count = outcomes.find(|outcome| Some(outcome.count) == fix.partitions);
-    plan::applied_option(report, fix).map(|option| option.share).or(at_count.map(|outcome| outcome.share))
+    promises(voice, fix).into_iter().map(|promise| phrase(promise).plain()).collect::<Vec<_>>().join(" · ")
 }

@@ -22,12 +22,13 @@ use crate::{
     scenario::TopicId,
 };
 
-mod candidates;
+pub(in crate::say) mod candidates;
 mod headline;
 mod neighbours;
 mod notes;
 mod tables;
 
+pub(in crate::say) use headline::in_topic;
 pub(super) use neighbours::with_neighbours;
 
 pub(super) const TEXT: PanelText = PanelText {

@@ -41,7 +41,6 @@ mod tables;
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline::sentence,
     caveat: |voice| {
-        let repeats = voice.count_if_any("literal.repeats", voice.report.repeats_in_scan);
         // Without a fix, this is the advice.
         let command = &voice.report.redis.command;
         let has_other_cure = reads_per_slot(command) && !command.fixes.is_empty();
@@ -51,7 +50,6 @@ pub(super) const TEXT: PanelText = PanelText {
             headline::caveat(voice),
             groups::caveat(voice),
             families::caveat(voice),
-            repeats,
         ])
     },
     fixes,

@@ -3,13 +3,14 @@
 use super::Preview;
 use crate::{
     report::{
-        Answer, Report,
+        Report,
         kind::{CheckKind, PlanAction, VerdictKind},
         panel::{
             self,
             mapping::{self, MappingAnswer},
             plan::{self, PlanAnswer},
         },
+        signed::Signed,
     },
     say::{Text, Voice, pair, panel::headline_text, topics},
     scenario::{Panel, Setting, TopicId},
@@ -42,7 +43,7 @@ pub(super) fn describe(preview: &Preview) -> Text {
 pub(super) fn join_problem(report: &Report) -> Option<VerdictKind> {
     let answer = mapping::answer(report);
     let MappingAnswer::Verdict(kind) = answer else { return None };
-    (Answer::from(answer).severity() != Tone::Good).then_some(kind)
+    (Signed::from(answer).answer.severity() != Tone::Good).then_some(kind)
 }
 
 /// Why the join has this verdict.

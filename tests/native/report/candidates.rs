@@ -71,7 +71,9 @@ fn the_headline_names_the_better_column_and_the_order_that_it_costs() {
     let hot = headline(&compared("&a.key=depot"));
     assert!(hot.starts_with("Keying by depot puts 70% of the traffic on one partition. Keying by "), "{hot}");
     assert!(hot.ends_with(" per depot."), "{hot}");
-    assert!(headline(&compared("&a.key=customer")).ends_with("Records keep their order per customer."));
+    assert!(
+        headline(&compared("&a.key=customer")).ends_with("total over time, and records keep their order per customer.")
+    );
 }
 
 #[test]

@@ -81,7 +81,7 @@ fn a_transaction_links_its_own_clients_keys_and_an_mget_is_split() {
     );
     assert!(
         headline(&report).starts_with(
-            "With these tags, each of the 2 transactions and scripts in this recording has its keys in one slot. Send MGET once per slot"
+            "With these tags, each of the 2 distinct transactions and scripts in this recording has its keys in one slot. Send MGET once per slot"
         )
     );
     let notes = Voice::new(&report, &Words::of(Lang::En)).table("redis-families").unwrap();
@@ -125,7 +125,7 @@ fn a_choice_is_replayed_too() {
     let recording = record(&CHECKOUTS);
     let keys = Table::from(&recording);
     let report = evaluate(recording, keys, "redis.families=cart:<id>");
-    assert!(headline(&report).starts_with("2 of 2 transactions and scripts in this recording would fail"));
+    assert!(headline(&report).starts_with("2 of 2 distinct transactions and scripts in this recording would fail"));
 }
 
 #[test]

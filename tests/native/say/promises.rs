@@ -133,7 +133,7 @@ fn broken_promises(before: &Report, fix: &SaidFix, preview: &Sentence, applied: 
         ),
         (is_fix_of_join && !outliers.is_empty() && !mentions_other_topics, "the caveats omit a topic"),
         (fix.not.contains("still not co-partitioned") && outliers.is_empty(), "the caveats invent a topic"),
-        (rests_on_assumption && !lead.starts_with("If ") && !lead.starts_with("Assuming "), "it is unconditional"),
+        (rests_on_assumption && !is_conditional(&lead), "it is unconditional"),
         (resized.any(|(count, _)| !has_number(&fix.title, count)), "the title omits a partition count"),
         (consumers != before.consumers.members && !has_number(&fix.title, consumers), "the title omits the group"),
         (text.contains(['{', '–']) || text.ends_with(':'), "the text has a gap"),
@@ -239,9 +239,19 @@ fn a_salt_is_offered_for_an_assumed_client_but_more_partitions_are_not() {
     let link = format!("{HOT_KEY}&panel=load&assumed=a.client,members");
     let (fix, preview) = first_preview(&link);
     assert!(fix.title.starts_with("Salt") && fix.not.starts_with("If orders is written by Java, "), "{fix:?}");
-    assert!(preview.starts_with("If orders is written by Java, salting would leave the busiest"), "{preview}");
+    assert!(
+        preview.starts_with("Somewhat uneven: if orders is written by Java, salting would leave the busiest"),
+        "{preview}"
+    );
     for panel in ["load", "plan"] {
         let report = open(&format!("{HOT_KEY}&panel={panel}&members=4&assumed=a.client"));
         assert!(report.panel_fixes.iter().all(|fix| fix.reversible), "{panel}");
     }
+}
+
+/// Only a reservation may precede the condition.
+fn is_conditional(lead: &str) -> bool {
+    ["If ", "Assuming "]
+        .iter()
+        .any(|word| lead.starts_with(word) || lead.contains(&format!(": {}", word.to_lowercase())))
 }

@@ -102,6 +102,9 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
                 .numbers("list", &indexes(values.len(), &|index| index % 2 == parity));
             if client.as_deref() == Some("java-round-robin") {
                 Outcome::Problem(finding.remark(Remark::RoundRobin).step(Step::RoundRobin), Confidence::Certain)
+            } else if client.as_deref().and_then(resolve).is_some_and(|client| !client.id.starts_with("java")) {
+                let wording = if takes_turns { Wording::AlternatingInTurns } else { Wording::AlternatingByKey };
+                Outcome::Problem(finding.worded(wording).step(Step::SampleAll), Confidence::Likely)
             } else {
                 Outcome::Problem(finding.steps([Step::Config, Step::RoundRobin]), Confidence::Likely)
             }

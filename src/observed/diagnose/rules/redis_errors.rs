@@ -1,7 +1,7 @@
 //! Errors that a Redis server or client returned.
 //!
 //! - `crossslot`: A CROSSSLOT error comes without a command, or with one whose keys share a slot.
-//! - `command-failed`: A command got another error.
+//! - `command-failed`: A command got another error, or a rebalance stopped.
 //! - `moved`, `ask`, `tryagain`, `clusterdown`, `non-local-key`: The output has the error of that name.
 //! - `other-database`: A command in a transaction needs a database other than 0, or an error says so.
 //! - `piped-keys`: A shell pipeline gives one command keys of any slot. It is only a risk if it just lists the keys of one node.
@@ -41,6 +41,9 @@ fn check(case: &Case) -> Vec<Outcome> {
         Error::Other(code) => {
             Finding::new(FindingKind::CommandFailed).worded(Wording::ErrorWithoutCommand).text("code", code)
         }
+        Error::RebalanceFailed => {
+            Finding::new(FindingKind::CommandFailed).worded(Wording::RebalanceFailed).step(Step::ClusterInfo)
+        }
         Error::RedirectLoop => {
             Finding::new(FindingKind::RedirectLoop).steps([Step::ClusterInfo, Step::AnnouncedAddresses])
         }
@@ -60,6 +63,7 @@ fn check(case: &Case) -> Vec<Outcome> {
     };
     let outcome = |error: &Error| match error {
         Error::PipedKeys { is_batch: false, .. } => Outcome::Risk(finding(error)),
+        Error::RedirectLoop => Outcome::Problem(finding(error), Confidence::Possible),
         // These errors have several usual causes, and a pipeline does not show its keys.
         Error::Moved(_) | Error::CrossSlotReply | Error::PipedKeys { .. } => {
             Outcome::Problem(finding(error), Confidence::Likely)

@@ -25,9 +25,11 @@ impl Selector {
         }
     }
 
-    /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are not suggested.
-    pub(super) const fn adds(&self, tag_length: usize, key: &[u8]) -> bool {
-        matches!(self, Self::Part(_)) || tag_length < key.len() || key.is_empty()
+    /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are suggested only
+    /// if a script may build other names from it.
+    pub(super) fn adds(&self, tag_length: usize, key: &[u8]) -> bool {
+        let Self::Families(plan) = self else { return true };
+        tag_length < key.len() || key.is_empty() || plan.has_built_names()
     }
 }
 

@@ -24,6 +24,10 @@ pub(super) fn messages(finding: &Finding, words: &Words) -> FindingMessages {
 const fn names(wording: Wording) -> [&'static str; 2] {
     match wording {
         Wording::IdleStreamThreads => ["idle-threads"; 2],
+        Wording::RebalanceFailed => ["rebalance-failed"; 2],
+        Wording::AlternatingInTurns => ["alternating", "alternating-turns"],
+        Wording::AlternatingByKey => ["alternating", "alternating-keys"],
+        Wording::IdleBesideUnassigned => ["idle-unassigned"; 2],
         Wording::NoMembers => ["no-members"; 2],
         Wording::PositionLagUndecided => ["lag-undecided", "position-lag"],
         Wording::IdleBesideBusyThreads => ["idle-threads", "idle-beside-busy"],

@@ -13,6 +13,7 @@ use super::labels;
 use crate::{
     observed::{
         Unit,
+        client_ids::ConsumerName,
         diagnose::{Column, RowKind, View},
     },
     report::Pick,
@@ -82,7 +83,7 @@ pub(super) fn tooltip(voice: &Voice, pick: &Pick) -> Option<Text> {
     let values = view
         .columns
         .iter()
-        .map(|column| format!("{}: {}", labels::unit(words, &column.unit), cell(words, column, row).text.plain()));
+        .map(|column| format!("{}: {}", labels::unit(words, &column.unit), cell(voice, column, row).text.plain()));
     Some([name].into_iter().chain(values).collect::<Vec<_>>().join("; ").into())
 }
 
@@ -99,57 +100,57 @@ fn columns(words: &Words, view: &View) -> Vec<SaidColumn> {
 
 /// A row's name, then its values.
 fn cells(voice: &Voice, view: &View, row: usize) -> Vec<Cell> {
-    let words = &voice.words;
     let name = row_name(voice, view, row);
     let name_cell = match view.row_kind {
         RowKind::Key | RowKind::HashTag => Text::key(&name).into(),
         // Numeric names, such as partitions, sort by value.
         _ => Cell::number(name.as_str(), name.parse::<u32>().ok().map(f64::from)),
     };
-    [name_cell].into_iter().chain(view.columns.iter().map(|column| cell(words, column, row))).collect()
+    [name_cell].into_iter().chain(view.columns.iter().map(|column| cell(voice, column, row))).collect()
 }
 
 fn row_count(view: &View) -> usize {
     view.labels.len()
 }
 
-/// Whether consumers are numbered from 0, as in the other panels. The diagnosis numbers them from 1, and JSON and CSV keep that.
-fn numbers_consumers_from_zero(words: &Words) -> bool {
-    !words.is_machine_readable()
+/// `index` starts at 0. JSON and CSV number the consumers from 1 instead.
+fn consumer_name(voice: &Voice, index: usize) -> Option<String> {
+    Some(match voice.report.observed.as_ref()?.consumer_name(index, &voice.client_ids) {
+        ConsumerName::ClientId(id) => id.into(),
+        ConsumerName::ReaderOf(partition) => {
+            voice.message_with("observed.reader-of", &values![partition = partition]).plain()
+        }
+        ConsumerName::Position(position) => format!("#{position}"),
+    })
 }
 
 /// What identifies a row, such as its partition number or its key.
 fn row_name(voice: &Voice, view: &View, row: usize) -> String {
-    if view.row_kind == RowKind::Consumer && numbers_consumers_from_zero(&voice.words) {
-        // The consumers are listed in order, so a row's index is its consumer's number from 0.
-        match voice.client_ids.get(row).filter(|id| !id.is_empty()) {
-            Some(id) => format!("{row} ({id})"),
-            None => row.to_string(),
-        }
+    if view.row_kind == RowKind::Consumer && !voice.words.is_machine_readable() {
+        consumer_name(voice, row).unwrap_or_default()
     } else {
         view.labels[row].clone()
     }
 }
 
 /// A value, or a dash if it is unknown.
-fn cell(words: &Words, column: &Column, row: usize) -> Cell {
+fn cell(voice: &Voice, column: &Column, row: usize) -> Cell {
     let value = column.values[row];
-    let text = value.and_then(|value| format_value(words, &column.unit, value));
+    let text = value.and_then(|value| format_value(voice, &column.unit, value));
     let sort_value = value.map(|value| value as f64);
     Cell::number(text.unwrap_or_else(|| NOTHING.into()), sort_value)
 }
 
 /// A value as text; `None` if it has none to show.
-fn format_value(words: &Words, unit: &Unit, value: u64) -> Option<String> {
+fn format_value(voice: &Voice, unit: &Unit, value: u64) -> Option<String> {
     match unit {
-        Unit::ConsumerNumber if numbers_consumers_from_zero(words) => {
-            // In the diagnosis, 0 means that the partition has no consumer.
-            let number_from_zero = value.checked_sub(1)?;
-            Some(number_from_zero.to_string())
+        // In the diagnosis, 0 means that the partition has no consumer.
+        Unit::ConsumerNumber if !voice.words.is_machine_readable() => {
+            consumer_name(voice, (value as usize).checked_sub(1)?)
         }
         // Identifiers have no thousands separator.
         Unit::ConsumerNumber | Unit::SlotNumber => Some(value.to_string()),
         // `weight` formats any quantity, with thousands separators.
-        _ => Some(words.weight(value as f64)),
+        _ => Some(voice.words.weight(value as f64)),
     }
 }

@@ -3,9 +3,12 @@
 use alloc::format;
 
 use crate::{
-    report::{kind::Skew, load::KeyCandidate},
+    report::{
+        kind::Skew,
+        load::{KeyCandidate, traits::Order},
+    },
     say::{
-        Sentence, Text, Voice, conditional,
+        Sentence, Text, Voice, conditional, reservation,
         table::{Cell, Highlight, Row, Table, TableBuilder},
     },
 };
@@ -18,12 +21,12 @@ fn column(voice: &Voice, name: &str) -> Text {
     voice.words.short_key(Some(&crate::report::label(name.as_bytes())))
 }
 
-fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {
+pub(in crate::say) fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {
     column(voice, &candidate.column)
 }
 
 /// Names the key column before a headline, if there is a choice that the user has not made.
-pub(super) fn under_key_column(voice: &Voice, headline: Text) -> Text {
+pub(in crate::say) fn under_key_column(voice: &Voice, headline: Text) -> Text {
     let load = &voice.report.load;
     let compared = load.candidates.iter().find(|candidate| candidate.is_key).map(|candidate| &candidate.column);
     let Some(name) = compared.or(load.guessed_column.as_ref()) else { return headline };
@@ -74,14 +77,19 @@ pub(super) fn table(table: &TableBuilder) -> Table {
     let rows = voice.report.load.candidates.iter().map(|candidate| {
         let KeyCandidate { load, distinct, is_key, .. } = candidate;
         let name = name(voice, candidate);
-        let verdict = match candidate.is_hot {
-            Some(_) => super::skew_label(voice, load),
-            None => voice.plain_message("candidates.undecided"),
+        let reserved = voice.report.reservation_about_column(candidate).filter(|_| !voice.words.is_machine_readable());
+        let verdict = match (reserved, candidate.is_hot) {
+            (Some(reserved), _) => reservation::label(voice, reserved).plain().to_lowercase(),
+            (None, Some(_)) => super::skew_label(voice, load),
+            (None, None) => voice.plain_message("candidates.undecided"),
         };
-        let order = match candidate {
-            KeyCandidate { is_incomplete: true, .. } => "candidates.card.incomplete",
-            KeyCandidate { is_unique: true, .. } => "candidates.noOrder",
-            _ => "choices.orderPer",
+        let order = match load.traits.order {
+            _ if candidate.is_incomplete => "candidates.card.incomplete",
+            Order::PerKey => "choices.orderPer",
+            Order::Unique => "candidates.noOrder",
+            Order::LostToSalt => "choices.order.salted",
+            Order::LostToPartitioner => "choices.order.spread",
+            Order::Unknown => "candidates.undecided",
         };
         let order = voice.message_with(order, &values![key = name.plain()]);
         let marked =

@@ -12,6 +12,7 @@ use crate::{
         evidence::Weighting,
         is_computed,
         kind::Skew,
+        load::traits::Order,
         panel::load::{LoadAnswer, answer},
     },
     say::{Sentence, Text, Voice, empty_key, fields, headline, key_names, sample, voice::Topic},
@@ -156,7 +157,7 @@ fn few_keys(voice: &Voice, Topic { settings, load, .. }: Topic) -> Sentence {
 }
 
 /// Names the topic that a phrase is about, after a space; empty if there is only one.
-fn in_topic(voice: &Voice, topic: &TopicSettings) -> Text {
+pub(in crate::say) fn in_topic(voice: &Voice, topic: &TopicSettings) -> Text {
     if voice.report.is_single() {
         return Text::default();
     }
@@ -224,7 +225,11 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     let keys_on_busiest = busiest_row(load).map_or(0, |row| row.keys);
     // All but one of these messages give the busiest partition's ratio to the mean. The comments quote what they add.
     let id = match skew {
+        Skew::Even if voice.topics().any(|topic| topic.load.traits.order == Order::LostToSalt) => {
+            "say.load.even.salted"
+        }
         Skew::Even if voice.report.load.has_only_patterns() => "say.load.even.pattern",
+        Skew::Even if is_total_over_time(voice.report) => "say.load.even.total",
         Skew::Even => "say.load.even",
         Skew::HotKey if load.has_constant_key() => "say.load.constant",
         // "Each has more than a partition's average load. …"
@@ -256,6 +261,11 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         m = keys_on_busiest,
     ];
     voice.plural_message(id, &values, load.keys)
+}
+
+/// Whether the weights are the user's counts of records, which do not show when those were sent.
+fn is_total_over_time(Report { settings, load, .. }: &Report) -> bool {
+    !settings.example_keys && settings.workload.is_empty() && !load.has_shares
 }
 
 /// Explains that some subtasks of a Flink job get one key group more than the others, whatever the keys are.

@@ -14,7 +14,7 @@ use crate::{
     report::{
         PartitionRow, Pick,
         kind::{SaltScope, UsedBy},
-        load::{ChoiceRow, choices::Skew},
+        load::{ChoiceRow, choices::Skew, traits::Order},
     },
     say::{
         Piece, SaidColumn, Text, Voice,
@@ -170,17 +170,23 @@ fn describe(voice: &Voice, option: &ChoiceRow) -> OptionText {
     let key = if columns.is_empty() { voice.plain_message("choices.plain") } else { columns };
     let buckets = option.salt;
     let say = |id| voice.message_with(id, &values![key = &*key, n = buckets]);
+    let is_spread = voice.topics().any(|topic| topic.load.traits.order == Order::LostToPartitioner);
+    let say_order = |id| say(if is_spread { "choices.order.ifHashed" } else { id });
     let is_salted = buckets > 0;
     if !is_salted {
         // Ordering is "per {key}", and joins are "by {key}, if both have it".
-        return OptionText { name: key.as_str().into(), order: say("choices.orderPer"), join: say("choices.joinBy") };
+        return OptionText {
+            name: key.as_str().into(),
+            order: say_order("choices.orderPer"),
+            join: say("choices.joinBy"),
+        };
     }
     // For example, "{key}, all salted into {n} buckets". Records are then ordered and joined only within a bucket.
     let (name, order) = match option.salt_scope() {
         SaltScope::AllKeys => ("choices.salted.all", "choices.orderIn.all"),
         SaltScope::HotKeys => ("choices.salted.hot", "choices.orderIn.hot"),
     };
-    OptionText { name: say(name), order: say(order), join: say("choices.joinIn") }
+    OptionText { name: say(name), order: say_order(order), join: say("choices.joinIn") }
 }
 
 /// The button that keys both topics by an option. It sets nothing if both already are.

@@ -89,7 +89,7 @@ fn the_consumers_of_a_watched_group_have_their_client_ids() {
     let report = report(&survey::watched_scenario(&[&topic], Some(&group), Some(5), "panel=consumers"), Vec::new());
     let voice = Voice::new(&report, &Words::of(Lang::En));
     let rows = voice.table(voice.tables()[0]).unwrap().rows;
-    assert_eq!(rows.iter().map(|row| row.cells[0].plain()).collect::<Vec<_>>(), ["0 (billing-7)", "1 (billing-8)"]);
+    assert_eq!(rows.iter().map(|row| row.cells[0].plain()).collect::<Vec<_>>(), ["billing-7", "billing-8"]);
 }
 
 #[test]

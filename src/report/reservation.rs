@@ -1,0 +1,164 @@
+//! What there is to add to a result that has no problem. The first reservation makes its sign grey and leads its text.
+
+use super::{
+    Report, TopicLoad,
+    kind::{CheckKind, VerdictKind},
+    load::KeyCandidate,
+    panel::{self, consumers::ConsumersAnswer, load::LoadAnswer},
+    weight,
+};
+use crate::{
+    judge::balance::is_somewhat_uneven,
+    partitioner::{Rule, catalog::resolve},
+    scenario::{Panel, Setting, TopicId, replay::Store},
+    tone::Tone,
+};
+
+/// From this share of the traffic, records without a key are worth naming.
+const KEYLESS: f64 = 0.2;
+
+/// In order of precedence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Reservation {
+    /// A key format rejects keys, which no load includes.
+    SkippedKeys,
+    /// The keys are days, hours or minutes.
+    KeyedByTime(TopicId),
+    MostlyKeyless(TopicId),
+    UnevenPartitions(TopicId),
+    UnevenConsumers,
+    /// A further topic places its keys unlike topics A and B, so their load says nothing about it.
+    UncheckedTopic(TopicId),
+    /// Consumers get unequal parts of the records without a fixed partition, which their load omits.
+    UncountedRecords,
+    /// The assignor splits partition numbers that the given keys of topics A and B do not have.
+    SplitElsewhere,
+    /// Keys match, but their topics are not co-partitioned.
+    ByChance,
+    /// The recommended partition count rests on an assumed number of consumers.
+    AssumedGroup,
+}
+
+impl Report {
+    /// The first reservation about a panel's computed answer.
+    pub(crate) fn reservation(&self, panel: Panel) -> Option<Reservation> {
+        let is_computed = self.observations().is_none() && panel::answering(self, panel) == panel;
+        if !is_computed || panel::computed_answer(self, panel).is_problem() {
+            return None;
+        }
+        let is_clear = panel::computed_answer(self, panel).severity() == Tone::Good;
+        let has_join = self.settings.is_joined_by_key();
+        let skipped = (is_clear && self.keys.skipped_keys() > 0).then_some(Reservation::SkippedKeys);
+        match panel {
+            Panel::Load => skipped.or_else(|| self.about_load()),
+            Panel::Consumers => match panel::consumers::answer(self) {
+                ConsumersAnswer::Balanced => {
+                    skipped.or_else(|| self.about_balance()).or_else(|| self.about_spread_records())
+                }
+                ConsumersAnswer::KeysTogether if has_join && is_clear => {
+                    let differs = self.verdict.kind() == VerdictKind::TopicsDiffer;
+                    self.reservation_about_match()
+                        .or(differs.then_some(Reservation::ByChance))
+                        .or_else(|| self.about_assignment())
+                }
+                _ => None,
+            },
+            Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Records
+                if panel == self.panel() && self.has_all_clear() =>
+            {
+                self.about_assignment()
+            }
+            Panel::Plan => skipped.or_else(|| self.about_plan()),
+            Panel::Lag => skipped,
+            _ => None,
+        }
+    }
+
+    /// The reservation about any one key that has the same partition in topics A and B.
+    pub(crate) fn reservation_about_match(&self) -> Option<Reservation> {
+        let is_co_partitioned = matches!(
+            self.verdict.kind(),
+            VerdictKind::Aligned | VerdictKind::SplitByConsumers | VerdictKind::TopicsDiffer
+        );
+        (self.settings.is_joined_by_key() && !is_co_partitioned).then_some(Reservation::ByChance)
+    }
+
+    pub(crate) fn reservation_about_column(&self, candidate: &KeyCandidate) -> Option<Reservation> {
+        let skipped = candidate.load.traits.has_skipped_keys.then_some(Reservation::SkippedKeys);
+        skipped
+            .or_else(|| candidate.load.reservation(TopicId::named(self.load.of)))
+            .filter(|_| candidate.is_hot != Some(true))
+    }
+
+    fn about_load(&self) -> Option<Reservation> {
+        if !matches!(panel::load::answer(self), LoadAnswer::Measured(_) | LoadAnswer::SmallSample | LoadAnswer::Spread)
+        {
+            return None;
+        }
+        let of_topic = |topic: TopicId| self.load.topic(topic).reservation(topic);
+        match TopicId::PAIR.into_iter().filter_map(of_topic).min() {
+            Some(Reservation::UnevenPartitions(_)) => of_topic(self.load.hotter_topic()?),
+            first => first.or_else(|| self.unchecked_topic().map(Reservation::UncheckedTopic)),
+        }
+    }
+
+    fn unchecked_topic(&self) -> Option<TopicId> {
+        let is_checked =
+            |class| self.topics.iter().any(|row| row.class == class && TopicId::PAIR.contains(&TopicId::named(row.id)));
+        self.topics.iter().find(|row| !is_checked(row.class)).map(|row| TopicId::named(row.id))
+    }
+
+    fn about_assignment(&self) -> Option<Reservation> {
+        let group = &self.consumers;
+        let is_checked =
+            self.verdict.checks().iter().any(|check| check.kind() == CheckKind::Consumers && check.is_required())
+                && self.records.as_ref().is_none_or(|records| records.store() == Store::Consumer);
+        let is_split = group.split.is_some() || group.co_located_partitions() < group.common_partitions();
+        (is_checked && is_split).then_some(Reservation::SplitElsewhere)
+    }
+
+    fn about_spread_records(&self) -> Option<Reservation> {
+        let (group, [_, most]) = (&self.consumers, self.consumers.partitions_each);
+        let may_spread = self.load.a.spread_weight() + self.load.b.spread_weight() > 0.0
+            || self
+                .topics
+                .iter()
+                .any(|row| resolve(&row.client).is_none_or(|client| !matches!(client.rule, Rule::Hash(..))));
+        let mut counts = self.topics.iter().map(|row| row.partitions).chain([self.settings.b.partitions]);
+        let are_shared_equally =
+            counts.all(|count| count == self.settings.a.partitions) && most <= group.partitions.div_ceil(group.members);
+        (may_spread && group.members > 1 && !are_shared_equally).then_some(Reservation::UncountedRecords)
+    }
+
+    fn about_balance(&self) -> Option<Reservation> {
+        let (group, load) = (&self.consumers, &self.load.a);
+        let fair_partitions = f64::from(group.partitions) / f64::from(group.members);
+        // Some consumers must take the remainder of the partitions.
+        let allowed = |partitions: u32| f64::from(partitions).clamp(fair_partitions, libm::ceil(fair_partitions));
+        let busiest = group.charted_rows().iter().find(|row| Some(row.member) == group.busiest)?;
+        let fair_share = allowed(busiest.partitions) / f64::from(group.partitions);
+        is_somewhat_uneven(busiest.share? / fair_share, weight(load.total) * fair_share, load.traits.dispersion)
+            .then_some(Reservation::UnevenConsumers)
+    }
+
+    fn about_plan(&self) -> Option<Reservation> {
+        let is_for_group = self.plan.as_ref()?.recommended.consumers == self.consumers.members;
+        (is_for_group && self.pending.contains(&Setting::Consumers)).then_some(Reservation::AssumedGroup)
+    }
+}
+
+impl TopicLoad {
+    /// The first reservation about this load, if no partition is hot.
+    fn reservation(&self, topic: TopicId) -> Option<Reservation> {
+        // Otherwise the keys decide nothing.
+        let skew = self.max_over_mean.filter(|_| self.keys > 0 && self.fair_share < 1.0)?;
+        if self.traits.has_time_keys {
+            Some(Reservation::KeyedByTime(topic))
+        } else if self.traits.keyless_share >= KEYLESS {
+            Some(Reservation::MostlyKeyless(topic))
+        } else {
+            is_somewhat_uneven(skew, weight(self.total) * self.fair_share, self.traits.dispersion)
+                .then_some(Reservation::UnevenPartitions(topic))
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! What the page claims about a scenario, as values. This is for `tests/native/simulation.rs`, and is not part of the API.
+
+use alloc::vec::Vec;
+
+pub use super::fix::promise::Promise;
+use super::{Voice, Words, fix::promise::promises, key_cards::KeyCard, sign};
+use crate::{
+    report::{Fix, MAX_ROWS, Report, attempt_open_panel, fix::Risk, load::traits::Order, panel, signed::Sign},
+    scenario::{Scenario, TopicId},
+};
+
+pub struct Claims {
+    pub report: Report,
+    pub is_blue: bool,
+    /// Whether the headline is blue once one of the ten heaviest keys is pinned.
+    pub has_blue_key: bool,
+    /// The topics that keep each key's records in order.
+    pub ordered: Vec<TopicId>,
+    /// One for each candidate key column.
+    pub cards: Vec<CardClaims>,
+    pub fixes: Vec<FixClaims>,
+}
+
+pub struct CardClaims {
+    pub is_blue: bool,
+    pub is_ordered: bool,
+}
+
+pub struct FixClaims {
+    pub fix: Fix,
+    pub promises: Vec<Promise>,
+    pub warns_of_order: bool,
+}
+
+impl Claims {
+    /// Evaluates the open panel as the page does.
+    pub fn about(mut scenario: Scenario, words: &Words) -> Option<Self> {
+        scenario.take_as_given(true);
+        let report = attempt_open_panel(&scenario, &[], usize::MAX, MAX_ROWS)?;
+        let voice = Voice::new(&report, words).conditional();
+        let is_headline_blue = |key| sign::of_headline(&voice, key) == Sign::Clear;
+        let is_blue = sign::of_result(&voice) == Sign::Clear || is_headline_blue(None);
+        let has_blue_key = report.keys.rows.iter().take(10).any(|key| is_headline_blue(Some(key.id)));
+        let mut ordered = Vec::new();
+        for topic in voice.topics() {
+            ordered.extend((topic.load.traits.order == Order::PerKey).then_some(topic.id));
+        }
+        let cards = report.load.candidates.iter().zip(KeyCard::all(&voice)).map(|(candidate, card)| CardClaims {
+            is_blue: card.sign == Sign::Clear.id(),
+            is_ordered: candidate.load.traits.order == Order::PerKey,
+        });
+        let fixes = panel::offered(&report).into_iter().map(|fix| FixClaims {
+            fix: fix.clone(),
+            promises: promises(&voice, fix),
+            warns_of_order: fix
+                .risk_kinds()
+                .any(|risk| matches!(risk, Risk::SaltOrder | Risk::KeyOrder | Risk::OldRecords)),
+        });
+        let (cards, fixes) = (cards.collect(), fixes.collect());
+        Some(Self { report, is_blue, has_blue_key, ordered, cards, fixes })
+    }
+}

@@ -1,0 +1,138 @@
+//! Puts a [`Reservation`] at the start of a result's text.
+
+use alloc::string::ToString;
+
+use super::{
+    Sentence, Text, Voice, conditional,
+    panel::{asks_for_input, headline_text, load},
+};
+use crate::report::{load::traits::Order, reservation::Reservation};
+
+/// Its name, for a card, a table or a preview.
+pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
+    voice.message(match reservation {
+        Reservation::KeyedByTime(_) => "reserved.time",
+        Reservation::MostlyKeyless(_) => "reserved.keyless",
+        Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers => "reserved.uneven",
+        Reservation::SkippedKeys | Reservation::UncheckedTopic(_) | Reservation::UncountedRecords => "reserved.partly",
+        Reservation::SplitElsewhere => "reserved.split",
+        Reservation::ByChance => "reserved.chance",
+        Reservation::AssumedGroup => "reserved.group",
+    })
+}
+
+/// The panel's headline, led by its reservation if it has one.
+pub(super) fn headline(voice: &Voice) -> Sentence {
+    let (report, plain) = (voice.report, (headline_text(voice).headline)(voice));
+    let Some(reservation) = report.reservation(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
+    let about_pin = report.settings.pin.map(|_| plain.rest.clone());
+    let about = |id, topic, share: Option<f64>| {
+        let values =
+            values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
+        load::candidates::under_key_column(voice, voice.message_with(id, &values))
+    };
+    let (lead, rest) = match reservation {
+        Reservation::KeyedByTime(topic) => {
+            let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
+            let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
+            (about("reserved.time.lead", topic, None), voice.message(rest))
+        }
+        Reservation::MostlyKeyless(topic) => {
+            let traits = report.load.topic(topic).traits;
+            let has_blank_cells = traits.hashes_empty_key && report.settings.topic(topic).null_share == 0;
+            let rest = if has_blank_cells { voice.message("reserved.keyless.rest") } else { plain.lead };
+            (about("reserved.keyless.lead", topic, Some(traits.keyless_share)), rest)
+        }
+        Reservation::UnevenPartitions(topic) => {
+            let load = report.load.topic(topic);
+            let id = if load.spread_weight() > 0.0 { "reserved.uneven.keyed" } else { "reserved.uneven.lead" };
+            (about(id, topic, load.busiest_share), plain.rest)
+        }
+        Reservation::UnevenConsumers => {
+            let group = &report.consumers;
+            let values =
+                values![n = group.busiest.unwrap_or(0).to_string(), share = voice.percent(group.busiest_share)];
+            (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
+        }
+        Reservation::SkippedKeys => (voice.count_if_any("reserved.skipped", report.keys.skipped_keys()), plain.lead),
+        Reservation::UncheckedTopic(topic) => {
+            let name = voice.shorten(report.topic_summary(topic).name);
+            (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
+        }
+        Reservation::UncountedRecords => {
+            (voice.message("reserved.uncounted"), voice.message("reserved.uncounted.rest"))
+        }
+        Reservation::SplitElsewhere => (voice.message("reserved.split.lead"), voice.message("reserved.split.rest")),
+        Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
+        Reservation::AssumedGroup => {
+            let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
+            (conditional::under(voice, group, &plain.lead), plain.rest)
+        }
+    };
+    Sentence { counts: plain.counts, lead, rest: about_pin.unwrap_or(rest) }
+}
+
+/// Starts the lead of a fix's preview with the reservation about its result, which `after` describes.
+pub(super) fn before_preview(after: &Voice, lead: Text) -> Text {
+    let Some(reservation) = after.report.reservation(after.panel) else { return lead };
+    conditional::continued(after, label(after, reservation), ": ", &lead)
+}
+
+#[cfg(all(test, feature = "svg"))]
+mod tests {
+    use alloc::{format, string::String};
+
+    use crate::{
+        report::{report, signed::Sign},
+        say::{Voice, Words, caption::SaidCaption, sign},
+        scenario::{Lang, link},
+    };
+
+    /// The sign of the headline or of the pinned key, the headline, and the line of a figure.
+    fn answer(fields: &str) -> (Sign, String, String) {
+        let (mut scenario, issues) = link::read(&format!("v1:origin=own&topics=1&panel=load&{fields}"), None);
+        scenario.take_as_given(true);
+        let report = report(&scenario, issues);
+        let voice = Voice::new(&report, &Words::of(Lang::En)).conditional();
+        (sign::of_headline(&voice, report.settings.pin), voice.sentence().plain(), SaidCaption::of(&voice).line.plain())
+    }
+
+    #[test]
+    fn a_reservation_is_grey_and_leads_the_headline_and_a_figure() {
+        for (fields, lead) in [
+            ("a=2&rows=BBCA,71;TLKM,29", "The load is somewhat uneven: one partition has 71%."),
+            ("a=2&rows=BBCA,71;TLKM,29&panel=consumers&members=2", "The load is somewhat uneven: consumer 0 gets 71%."),
+            ("a=2&rows=BBCA,40;TLKM,40;!null,20", "20% of the traffic has no key."),
+            ("a=2&patterns=2026-<01..12>-<01..28>", "The keys are times"),
+            ("patterns=user-<1..9000>&panel=plan&assumed=members", "Assuming 3 consumers, keep 6 partitions."),
+        ] {
+            let (sign, headline, line) = answer(fields);
+            assert!(
+                sign == Sign::Reserved && headline.starts_with(lead) && line.starts_with(lead),
+                "{sign:?} {headline} / {line}"
+            );
+        }
+    }
+
+    #[test]
+    fn an_even_load_stays_blue_and_names_its_cost() {
+        for (fields, part) in [
+            ("a=2&rows=BBCA,55;TLKM,45;!null,10", "in total over time"),
+            ("a=2&patterns=2026-01-31T08:<00..59>:<00..59>Z", "equally busy"),
+            ("a=2&patterns=user-<1..900>&a.salt=4", "salted keys lose their order"),
+            ("rows=x,9;y,5&a.client=kafka-go", "lose their order"),
+            ("a=3&patterns=user-<1..9000>&panel=consumers&members=2", "No consumer gets more"),
+            ("topics=2&a=2&b=2&join=keyed&rows=BBCA,71;TLKM,29&panel=mapping", "have matching partitions"),
+        ] {
+            let (sign, headline, _) = answer(fields);
+            assert!(sign == Sign::Clear && headline.contains(part), "{sign:?} {headline}");
+        }
+    }
+
+    #[test]
+    fn a_key_that_matches_by_chance_says_so() {
+        let key = |count: u32| answer(&format!("topics=2&b={count}&join=keyed&rows=BBCA;UNVR&pin=UNVR&panel=mapping"));
+        assert!(matches!(key(8), (Sign::Reserved, text, _) if text.contains("By chance, UNVR goes to partition 3")));
+        assert!(matches!(key(6), (Sign::Clear, text, _) if !text.contains("chance")));
+    }
+}
