@@ -18,6 +18,7 @@ mod report;
 mod say;
 mod scenario;
 mod simulate;
+mod simulation;
 mod skew;
 mod snippet;
 mod support;
