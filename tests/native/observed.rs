@@ -137,7 +137,7 @@ fn the_chart_and_the_table_name_a_consumer_without_id_by_a_partition() {
         ("consumer", "of meter-reads-0")
     );
     let chart = svg(Chart::Load, &report, &Look::new(Chart::Load, 910.0, voice.labels()));
-    assert!(chart.contains("meter-reads-0<") && !chart.contains(">consumer 0<"), "{chart}");
+    assert!(chart.contains("(meter-reads-0)<") && !chart.contains(">consumer 0<"), "{chart}");
 }
 
 #[test]
