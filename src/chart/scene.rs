@@ -25,7 +25,7 @@ pub const UNIT: f64 = 8.0;
 pub(super) const TEXT_SCALE: f64 = 1.24;
 
 /// A drawing primitive, in CSS pixels. Shapes are filled.
-#[cfg_attr(test, derive(PartialEq))]
+#[derive(PartialEq)]
 pub(super) enum Mark {
     Rect {
         rect: Rect,

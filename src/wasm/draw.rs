@@ -28,6 +28,9 @@ pub struct DrawOptions {
     pub height: f64,
     /// The device pixel ratio: canvas pixels per CSS pixel.
     pub ratio: f64,
+    /// Identifies the canvas until it is cleared or resized. With it, a chart that has not changed is not rendered again.
+    #[tsify(optional)]
+    pub bitmap: Option<u32>,
     /// Whether to use the dark theme.
     pub dark: bool,
     /// The palette in forced-colours mode, as 12 bytes: the RGB values of the background, text, marks and grey text.
@@ -133,6 +136,7 @@ impl View {
             width,
             height,
             ratio,
+            bitmap,
             time,
             goal,
             goal_label,
@@ -158,8 +162,8 @@ impl View {
             corner: corner.unwrap_or_default(),
             client_ids: client_ids.as_deref().unwrap_or_default(),
         };
-        let (hits, has_ghosts) = chart::draw_with(chart, &mut backend, report, &look, &extras)
-            .map_err(|_| JsError::new("the canvas refused"))?;
+        let (hits, has_ghosts) = chart::canvas_cache::draw(chart, &mut backend, bitmap, report, &look, &extras)
+            .ok_or_else(|| JsError::new("the canvas refused"))?;
         self.hits.retain(|(drawn, _)| *drawn != chart);
         // Marks refer to the key list, which lacks a command's keys.
         if !self.charts_command() {

@@ -74,7 +74,7 @@ function matchingKeys({ settings, alignment }, { words }) {
 
 export class PreviewBar {
   #sides;
-  #a = el('div');
+  #a = el('div', { class: 'first-topic' });
   #b = el('div');
   #further = el('div', { class: 'further-counts' });
 

@@ -1,5 +1,6 @@
 // What charts ask of their element: their height, their drawing, and the mark at a position.
 
+import { bitmapOf } from '../base/bitmap.js';
 import { keyOf } from '../base/pointer.js';
 import { DRAW, WORK } from './loop.js';
 import { Pairs } from './pairs.js';
@@ -103,6 +104,7 @@ export class Charts {
       ...this.#look,
       ...this.#goal,
       ...this.#userKeys,
+      bitmap: bitmapOf(canvas),
       explained: this.#explained,
       forced: room.forcedColours,
       hover: pointer.hovered ?? undefined,
@@ -118,7 +120,7 @@ export class Charts {
   /** Draws the pair of a card that is not selected. @param {object} card @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
   drawPair(card, chart, canvas, size) {
     const look = { ...this.#look, pin: undefined, forced: this.#context.room.forcedColours };
-    this.pairs.view(card)?.draw(chart, canvas, { ...size, ...look, gone: -1 });
+    this.pairs.view(card)?.draw(chart, canvas, { ...size, ...look, bitmap: bitmapOf(canvas), gone: -1 });
   }
 
   /** Draws the previewed salt's load for each number of buckets. @param {number} count @param {HTMLCanvasElement} canvas @param {Size} size */

@@ -1,5 +1,6 @@
 // One canvas: its size, pixel ratio, pointer and keyboard. What is drawn and what is hit is the engine's to know.
 
+import { discardBitmap, sizeBitmap } from '../base/bitmap.js';
 import { el, setAttribute } from '../ui/dom.js';
 
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -24,8 +25,8 @@ const STEPS = {
   End: 'last',
 };
 
-/** How much a page around has enlarged it by `zoom`; not every browser tells. @param {Element} element */
-const canvasZoom = (element) => /** @type {{currentCSSZoom?: number}} */ (element).currentCSSZoom;
+/** How much a page around has enlarged it by `zoom`; where the browser does not tell, a slide does. @param {Element} element */
+const canvasZoom = (element) => /** @type {{currentCSSZoom?: number}} */ (element).currentCSSZoom ?? Number(getComputedStyle(element).getPropertyValue('--slide-zoom'));
 
 /** The parts of a stage for a chart that is only looked at. */
 export const PASSIVE = { hit: () => null, step: () => null, hover() {}, pin() {} };
@@ -79,6 +80,10 @@ export class ChartView {
     canvas.addEventListener('pointerleave', () => stage.hover(null), { signal });
     // The arrow keys go on from a mark that was clicked.
     canvas.addEventListener('click', (event) => stage.pin((this.#focus = at(event))), { signal });
+    canvas.addEventListener('contextrestored', () => {
+      discardBitmap(canvas);
+      this.draw();
+    }, { signal });
     canvas.addEventListener('blur', () => this.#focusOn(null), { signal });
     canvas.addEventListener('keydown', (event) => this.#key(event), { signal });
   }
@@ -134,16 +139,7 @@ export class ChartView {
     const height = this.#height || wanted;
     const ratio = (devicePixelRatio || 1) * (canvasZoom(this.canvas) || 1);
     const canvas = this.canvas;
-    const [across, down] = [Math.round(width * ratio), Math.round(height * ratio)];
-    // Setting the size clears the canvas, so only a new size is set.
-    if (canvas.width !== across || canvas.height !== down) {
-      canvas.width = across;
-      canvas.height = down;
-    }
-    if (canvas.style.width !== `${width}px` || canvas.style.height !== `${height}px`) {
-      canvas.style.width = `${width}px`;
-      canvas.style.height = `${height}px`;
-    }
+    sizeBitmap(canvas, width, height, ratio);
     this.#stage.draw(this.#id, canvas, width, height, ratio, this.#focus);
     this.onDraw(width, height);
   }
