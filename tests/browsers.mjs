@@ -11,6 +11,8 @@ import { createInterface } from "node:readline";
 
 import { chromium } from "@playwright/test";
 
+import { TASKS, userOf } from "./browser-tasks.mjs";
+
 /** Each panel as a reader meets it first, then with what the default does not have: other clients, drawn keys, a group with steps, bytes. */
 const PANELS = ["mapping", "alignment", "load", "consumers", "change", "trace", "redis", "producer"];
 const MORE = ["", "lang=id&a.client=sarama-hash&b.client=kafkajs-1&workload=orders&members=5&steps=join;leave:1&change=9&by=keys", "rows=%FF%00;%D7%90%D7%91;%F0%9F%A6%80,2.5;!null,3&tags=on"];
@@ -65,7 +67,7 @@ async function inChromium(url) {
   return page.evaluate(look, LINKS.join(" "));
 }
 
-async function inFirefox(url) {
+async function inFirefox() {
   const profile = mkdtempSync(join(tmpdir(), "firefox-"));
   ends.push(() => rmSync(profile, { recursive: true, force: true, maxRetries: 5 }));
   const address = await started(process.env.FIREFOX ?? "firefox-esr", ["--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0"], /listening on (ws:\S+)/);
@@ -91,20 +93,26 @@ async function inFirefox(url) {
   };
   await ask("session.new", { capabilities: {} });
   const { contexts: [{ context }] } = await ask("browsingContext.getTree", {});
-  await ask("browsingContext.navigate", { context, url, wait: "complete" });
-  const { result, exceptionDetails } = await ask("script.callFunction", {
-    functionDeclaration: look.toString(), arguments: [{ type: "string", value: LINKS.join(" ") }], awaitPromise: true, target: { context },
-  });
-  if (exceptionDetails) throw new Error(exceptionDetails.text);
-  return result.value;
+  await ask("browsingContext.setViewport", { context, viewport: { width: 1920, height: 1000 } });
+  return {
+    go: (url) => ask("browsingContext.navigate", { context, url, wait: "complete" }),
+    perform: (source) => ask("input.performActions", { context, actions: [source] }),
+    async run(script, value = "") {
+      const { result, exceptionDetails } = await ask("script.callFunction", {
+        functionDeclaration: script.toString(), arguments: [{ type: "string", value }], awaitPromise: true, target: { context },
+      });
+      if (exceptionDetails) throw new Error(exceptionDetails.text);
+      return JSON.parse(result.value);
+    },
+  };
 }
 
-async function inWebKit(url) {
+async function inWebKit() {
   const libraries = "/usr/lib/x86_64-linux-gnu";
   const folder = readdirSync(libraries).find((name) => name.startsWith("webkit2gtk-") && existsSync(join(libraries, name, "MiniBrowser")));
   const binary = process.env.MINIBROWSER ?? join(libraries, folder ?? "webkit2gtk-4.1", "MiniBrowser");
   const port = 20_000 + (process.pid % 20_000);
-  const program = spawn("xvfb-run", ["--auto-servernum", "--server-args=-screen 0 1024x768x24", "WebKitWebDriver", `--port=${port}`], { stdio: "ignore", detached: true });
+  const program = spawn("xvfb-run", ["--auto-servernum", "--server-args=-screen 0 1920x1080x24", "WebKitWebDriver", `--port=${port}`], { stdio: "ignore", detached: true });
   // It has children of its own.
   ends.push(() => process.kill(-program.pid));
   const ask = async (method, path, body) => {
@@ -119,16 +127,21 @@ async function inWebKit(url) {
     if (tries === 100) throw new Error("WebKitWebDriver does not answer");
     await new Promise((resolve) => { setTimeout(resolve, 100); });
   }
-  const { sessionId } = await ask("POST", "/session", { capabilities: { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } } });
+  const { sessionId } = await ask("POST", "/session", { capabilities: { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation", "--geometry=1920x1080"] } } } });
   const session = `/session/${sessionId}`;
   ends.push(() => ask("DELETE", session));
   await ask("POST", `${session}/timeouts`, { script: 120_000 });
-  await ask("POST", `${session}/url`, { url });
-  const { seen, error } = await ask("POST", `${session}/execute/async`, {
-    script: `const [links, done] = arguments; (${look})(links).then((seen) => done({ seen }), (error) => done({ error: String(error) }));`, args: [LINKS.join(" ")],
-  });
-  if (error) throw new Error(error);
-  return seen;
+  return {
+    go: (url) => ask("POST", `${session}/url`, { url }),
+    perform: (source) => ask("POST", `${session}/actions`, { actions: [source] }),
+    async run(script, value = "") {
+      const { seen, error } = await ask("POST", `${session}/execute/async`, {
+        script: `const [value, done] = arguments; (${script})(value).then((seen) => done({ seen }), (error) => done({ error: String(error) }));`, args: [value],
+      });
+      if (error) throw new Error(error);
+      return JSON.parse(seen);
+    },
+  };
 }
 
 try {
@@ -136,7 +149,14 @@ try {
   const expected = JSON.parse(await inChromium(url));
   assert.ok(expected.every(({ sentence, isDrawn }) => sentence !== "" && isDrawn));
   for (const [name, engine] of Object.entries({ Firefox: inFirefox, WebKit: inWebKit })) {
-    const seen = JSON.parse(await engine(url));
+    const driver = await engine();
+    for (const task of TASKS) {
+      await task(userOf(driver, url));
+      console.log(`${name} passes ${task.name}.`);
+    }
+    await driver.go("about:blank");
+    await driver.go(url);
+    const seen = await driver.run(look, LINKS.join(" "));
     for (const [place, one] of seen.entries()) assert.deepEqual(one, expected[place], `${name} shows something else than Chromium`);
     console.log(`${name} shows what Chromium shows, for ${seen.length} links.`);
   }

@@ -21,6 +21,10 @@ const SETTLED = 1500;
 /** In a page, before its own scripts. */
 function watch() {
   addEventListener('cp-ready', () => performance.mark('ready'));
+  // The early input is there once the element is defined, and is seen a frame later.
+  customElements.whenDefined('co-partition').then(() => requestAnimationFrame(() => setTimeout(() => {
+    if (document.querySelector('co-partition')?.shadowRoot.querySelector('.early input')) performance.mark('input');
+  })));
   window.longest = window.shift = 0;
   new PerformanceObserver((shifts) => {
     for (const { value } of shifts.getEntries()) window.shift += value;
@@ -61,20 +65,23 @@ async function load(chrome, address, kind) {
     const [longest, shift, paint, live] = await tab.evaluate((names) => [window.longest, window.shift, ...names.map((name) => performance.getEntriesByName(name)[0].startTime)], names);
     if (kind === 'site' && await tab.locator('.fallback svg').count() === 0) throw new Error(`${address} has no chart in its first paint`);
     const engines = await tab.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length);
-    return { paint, live, longest, shift, engines, press: kind === 'site' ? await tab.evaluate(pressLoad) : undefined };
+    const input = (await tab.evaluate(() => performance.getEntriesByName('input')[0]?.startTime)) ?? live;
+    return { paint, input, live, longest, shift, engines, press: kind === 'site' ? await tab.evaluate(pressLoad) : undefined };
   } finally {
     await context.close();
   }
 }
 
-/** Median milliseconds of each page: to its first paint, to when it can be changed, of its longest task, and of the first press on Load. */
-export async function firstPaints(chrome, rounds) {
+/** Median milliseconds of each page: to its first paint, to when it takes input, to when it can be changed, of its longest task, and of the first press on Load. Another built site can be compared on the phone. */
+export async function firstPaints(chrome, rounds, earlierSite) {
   const now = await serve(OTHERS);
+  const earlier = earlierSite && await serve({}, earlierSite);
   const pages = {
     empty: [`${now.origin}/empty`],
     site: [now.origin, 'site'],
     bare: [`${now.origin}/bare`, 'phone'],
     phone: [now.origin, 'phone'],
+    ...(earlier && { earlier: [earlier.origin, 'phone'] }),
     essay: [`${now.origin}/essay/index.html`, 'phone'],
     frame: [`${now.origin}/embed.html#v1:b=12`, 'phone'],
   };
@@ -88,6 +95,7 @@ export async function firstPaints(chrome, rounds) {
     }
   } finally {
     await now.close();
+    await earlier?.close();
   }
   const medians = (loads) => Object.fromEntries(Object.keys(loads[0]).map((what) => [what, median(loads.map((times) => times[what]))]));
   return Object.fromEntries(Object.entries(taken).map(([name, loads]) => [name, medians(loads)]));

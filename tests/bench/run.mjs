@@ -104,7 +104,7 @@ const loads = Object.entries({
   phone: 'phone: the site',
   frame: 'phone: `embed.html#v1:b=12`',
   essay: 'phone: the essay',
-}).map(([name, label]) => [label, ...['paint', 'live', 'longest'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]);
+}).map(([name, label]) => [label, ...['paint', 'input', 'live', 'longest'].map((what) => (paints[name][what] ? number(paints[name][what]) : ''))]);
 
 const hashing = Object.entries({
   copied: 'Copartition',
@@ -168,7 +168,7 @@ For one topic, \`inspect\` uses ${mebibytes(inspect.one.bytes)} MiB and kcat ${m
 
 Milliseconds over 15 loads, with a fresh browser, no cache and a local server. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
 
-${table(['page', 'first paint', 'interactive', 'longest task'], loads)}
+${table(['page', 'first paint', 'takes input', 'interactive', 'longest task'], loads)}
 
 The first click on Load takes ${number(paints.site.press)} ms. The essay's cumulative layout shift is ${paints.essay.shift.toFixed(3)}.
 

@@ -27,3 +27,11 @@ export async function finishLesson(page) {
     await expect(page.locator('.failed')).toHaveCount(0);
   }
 }
+
+/** Holds back the files that match, until the returned function is called. */
+export async function hold(page, files) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}

@@ -1,16 +1,8 @@
 // What a link shows until the engine arrives, and what the page loads only on demand.
 
 import { toFragment } from '../../www/base/link.js';
-import { finishLesson, idle, recordRequests } from './downloads.mjs';
+import { finishLesson, hold, idle, recordRequests } from './downloads.mjs';
 import { act, axe, expect, open, preset, sentence, settled, test } from './support.mjs';
-
-/** Holds back the files that match, until the returned function is called. */
-async function hold(page, files) {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route(files, (route) => released.then(() => route.continue()));
-  return release;
-}
 
 const loading = (page) => page.locator('[aria-busy="true"]');
 

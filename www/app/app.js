@@ -243,6 +243,11 @@ export class App {
     return this.#redisParts;
   }
 
+  /** @param {import('../element/early-input.js').Entered[]} entered */
+  replay(entered) {
+    this.#context.actions.pending(this.#entry.replay(entered));
+  }
+
   get sentence() {
     return this.#parts.sentence.text;
   }

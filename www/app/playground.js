@@ -101,6 +101,11 @@ export class Playground {
     this.draw();
   }
 
+  /** @param {import('../element/early-input.js').Entered[]} entered */
+  replay(entered) {
+    this.#context.actions.pending(this.#entry.replay(entered));
+  }
+
   get sentence() {
     return this.#parts.sentence.text;
   }

@@ -27,15 +27,6 @@ export function engine() {
   return loading;
 }
 
-/** Whether this browser runs WebAssembly here: the smallest module there is. */
-export function runs() {
-  try {
-    return Boolean(new WebAssembly.Module(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)));
-  } catch {
-    return false;
-  }
-}
-
 /** @type {Choices | null} */
 let offered = null;
 

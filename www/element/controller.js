@@ -5,12 +5,14 @@ import { outOf, style } from '../base/files.js';
 import { formIn } from '../base/form.js';
 import { Pointer, shownIn } from '../base/pointer.js';
 import { Session } from '../base/session.js';
+import { isTooOld } from '../base/support.js';
 import { loadWords, needsAllWords } from '../base/words.js';
 import { Captioned } from '../figure/captioned.js';
 import { Compact } from '../figure/compact.js';
 import { stopTyping } from '../ui/controls.js';
 import { actionsOf } from './actions.js';
 import { Charts } from './charts.js';
+import { EarlyInput } from './early-input.js';
 import { Evaluator } from './evaluator.js';
 import { retryButton, showFailure } from './failure.js';
 import { AGAIN, DRAW, Loop, PAINT, SELECT, WORK } from './loop.js';
@@ -69,6 +71,7 @@ export class Controller {
   #usesAllWords = false;
 
   #snippet;
+  #early;
 
   /** @param {import('../co-partition.js').CoPartition} host @param {ShadowRoot} root */
   constructor(host, root) {
@@ -77,6 +80,7 @@ export class Controller {
     this.#root = root;
     this.room = new Room(root);
     this.store = new Store(host);
+    this.#early = new EarlyInput(host, this.store, this.room);
     this.#shown = this.store.scenario;
     this.evaluator = new Evaluator(this.store, this.session, new Working());
     this.charts = new Charts({
@@ -96,6 +100,7 @@ export class Controller {
   connect() {
     this.#failure?.abort();
     this.#failure = null;
+    if (isTooOld()) return void this.#fail(new Error('this browser is too old'));
     this.#life = new AbortController();
     const { signal } = this.#life;
     this.#placed = new Promise((placed) => {
@@ -198,11 +203,13 @@ export class Controller {
     this.view = this.#lesson = null;
     this.#kind = '';
     this.host.removeAttribute('data-previewing');
+    this.#early.hide();
     this.room.empty();
   }
 
   #reserve() {
     this.room.reserve(this.store.lesson === '' ? this.store.panel : 'lesson', formIn(this.host));
+    if (!this.room.isTaken && this.host.isConnected) this.#early.update();
   }
 
   /** @param {unknown} error */
@@ -264,6 +271,7 @@ export class Controller {
     if (signal.aborted) return AGAIN;
     if (this.room.isTaken) return undefined;
     this.room.prepare(lesson.element, !this.store.can.tools);
+    this.#early.hide();
     this.room.give(lesson.element);
     this.room.tell('cp-ready');
     return undefined;
@@ -306,6 +314,7 @@ export class Controller {
         this.#draw();
         this.#snippet.keepFocus(view.element, () => this.room.give(view.element));
         this.#announce();
+        this.#early.handOver(view);
         this.room.tell('cp-ready');
       },
     ];
@@ -433,7 +442,8 @@ export class Controller {
     view.complete(isLonger ? nowOf(this) : null);
     if (isLonger) this.room.tell('cp-render');
     // A new view has no hit regions until it has drawn.
-    this.#draw();
+    if (isLonger) this.#draw();
+    else this.#mark();
     // A static figure needs no engine until its width changes.
     if (this.host.static && session.report.linkComplete) session.release();
     return undefined;

@@ -1,6 +1,6 @@
 // Says above the fallback why an element cannot show its figure, and offers another try.
 
-import { runs } from '../base/engine.js';
+import { TOO_OLD, isTooOld, runsWebAssembly } from '../base/support.js';
 import { WITHOUT, loadWords } from '../base/words.js';
 import { el } from '../ui/dom.js';
 
@@ -21,10 +21,11 @@ export async function showFailure(error, { host, room, language, retry }, signal
     error.file ??= other.file;
     return WITHOUT[language];
   });
-  if (!signal.aborted) {
-    const canRun = runs();
+  if (!signal.aborted && isTooOld()) room.empty(TOO_OLD[language]);
+  else if (!signal.aborted) {
+    const canRun = runsWebAssembly();
     // The fallback may be hidden, as another scenario's is, or be a loading state.
-    const isEmpty = host.innerText.trim() === '' || host.querySelector('[aria-busy="true"]')?.checkVisibility();
+    const isEmpty = host.innerText.trim() === '' || host.querySelector('[aria-busy="true"]')?.getClientRects().length;
     const refused = isEmpty ? 'state.failedEmpty' : 'state.failed';
     const why = !canRun ? refused : error.file ? 'state.missing' : 'state.broken';
     // The browser caches a truncated module for as long as the page is open.

@@ -3,6 +3,7 @@
 import { CAPTIONED, COMPACT, HEIGHTS, PLAYGROUND, WHOLE, WIDTHS } from '../base/heights.js';
 import { el } from '../ui/dom.js';
 import { hasDarkBackdrop } from './backdrop.js';
+import { EARLY_STYLE } from './early-style.js';
 
 /** So far from the screen nothing is loaded, worked out or drawn. */
 const NEAR = '600px';
@@ -10,6 +11,8 @@ const NEAR = '600px';
 /** Panels whose content cannot stretch to fill the reserved height, and the most blank space that they keep, in pixels. */
 const RIGID = ['redis', 'producer'];
 const MAX_BLANK = 100;
+/** More of a fallback would reach the early input, in pixels. */
+const MAX_ABOVE_CHART = 180;
 
 /** What holds before anything is loaded. Its only motion is the probe's, whose end tells that the scheme has changed. */
 const HOST = `
@@ -40,7 +43,7 @@ let sheet = null;
 function hostSheet() {
   if (!sheet) {
     sheet = new CSSStyleSheet();
-    sheet.replaceSync(HOST);
+    sheet.replaceSync(HOST + EARLY_STYLE);
   }
   return sheet;
 }
@@ -60,7 +63,8 @@ export class Room {
   /** @param {ShadowRoot} root */
   constructor(root) {
     this.#root = root;
-    root.adoptedStyleSheets = [hostSheet()];
+    // A browser that is too old for this still shows the fallback.
+    if (root.adoptedStyleSheets) root.adoptedStyleSheets = [hostSheet()];
     root.append(this.#element);
   }
 
@@ -119,6 +123,13 @@ export class Room {
     const height = this.#element.offsetHeight;
     this.#element.classList.remove('fitted');
     return height;
+  }
+
+  /** Tells the style sheet how far below its top the fallback has its chart. */
+  measureFallback() {
+    const boxes = [...this.#root.host.querySelectorAll('svg, img')].map((chart) => chart.getBoundingClientRect());
+    const [chart, { top }] = [boxes.find(({ height }) => height > 0), this.#fallback.getBoundingClientRect()];
+    this.#fallback.style.setProperty('--above-chart', `${Math.min((chart?.top ?? top) - top, MAX_ABOVE_CHART)}px`);
   }
 
   /** Whether a figure has taken the place of the fallback. */

@@ -166,14 +166,22 @@ export class Entry {
     return !isSearch && classify(actions, like, true).kind === 'pattern' ? like : '';
   }
 
-  /** Text other than a key is imported as if it had been pasted. @param {string} line @param {'add'} [asked] */
-  async #submit(line, asked) {
+  /** Takes what was entered before the engine arrived, in order. @param {import('../element/early-input.js').Entered[]} entered */
+  async replay(entered) {
+    for (const one of entered) {
+      if ('line' in one) await this.#submit(one.line, undefined, false);
+      else await this.imports.receive(one.source, { into: one.into });
+    }
+  }
+
+  /** Text other than a key is imported as if it had been pasted. @param {string} line @param {'add'} [asked] @param {boolean} [isInInput] */
+  async #submit(line, asked, isInInput = true) {
     const [actions, { imports }] = [this.#actions, this];
     const { report } = actions.current();
     let input = classify(actions, line);
+    const clear = () => isInInput && this.input.value === line && this.clear();
     // The next key may be typed while the reader loads.
-    if (input.kind === 'unread' && !this.search.isLookup) this.clear();
-    const clear = () => this.input.value === line && this.clear();
+    if (input.kind === 'unread' && !this.search.isLookup) clear();
     if (input.kind === 'unread' && (await imports.isKeys?.(line))) {
       actions.current();
       input = classify(actions, line, true);
@@ -185,13 +193,17 @@ export class Entry {
       this.input.value ||= line;
       return this.#showIssue(input.issue);
     }
+    if (effect === 'look-up' && this.input.value === '') {
+      this.input.value = line;
+      this.#draft();
+    }
     if (effect === 'look-up') this.#announceUnknown(line);
     // Among many keys, the filter keeps the pinned one in sight.
     else if (effect === 'pin' && totalOf(report) > FEW) actions.draft('');
     else if (effect !== 'refuse') clear();
-    if (['read', 'refuse'].includes(effect) && line.trim()) imports.receive(line);
     // The next key replaces what stays.
-    if (this.input.value === line) this.input.select();
+    if (isInInput && this.input.value === line) this.input.select();
+    if (['read', 'refuse'].includes(effect) && line.trim()) await imports.receive(line);
   }
 
   /** @param {string} key */

@@ -263,6 +263,7 @@ export class Lesson {
     const { clientWidth, clientHeight } = this.element;
     setAttribute(this.element, 'data-wide', this.#place.presents || clientWidth >= TWO_COLUMNS);
     this.floor.style.zoom = this.#place.presents ? String(Math.min(clientWidth / ROOM.width, clientHeight / ROOM.height)) : '';
+    this.floor.style.setProperty('--slide-zoom', this.floor.style.zoom);
   }
 
   // What a person does.

@@ -51,6 +51,7 @@ function heldGuess({ question, guess, choices: options, words }) {
   return {
     prompt: [el('h2', {}, question)],
     outcome: [el('h2', { class: 'held', tabindex: -1 }, el('b', {}, letter), ' ', options[index].text)],
+    isHeld: true,
     controls: [el('p', { class: 'hold' }, words.text('lesson.hold'))],
     navigation: [backButton(words.text('lesson.changeGuess'), false), mainButton(words.text('lesson.show'))],
   };

@@ -8,6 +8,7 @@ import { el, patch, setAttribute } from '../ui/dom.js';
  * @typedef {object} Parts
  * @property {Node[]} prompt
  * @property {Node[]} outcome
+ * @property {boolean} [isHeld] whether the outcome is a guess that fills the card
  * @property {Node[]} controls
  * @property {Node[]} navigation
  * @property {number[] | null} [cycle] two partition counts whose cycle covers the chart
@@ -41,7 +42,8 @@ export class Stage {
   }
 
   /** @param {Parts} parts */
-  update({ prompt, outcome, controls, navigation }) {
+  update({ prompt, outcome, isHeld = false, controls, navigation }) {
+    this.#card.toggleAttribute('data-held', isHeld);
     patch(this.#prompt, prompt);
     patch(this.#outcome, outcome);
     patch(this.#controls, controls);

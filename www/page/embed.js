@@ -75,7 +75,7 @@ function hear({ source, data }) {
 /** The origin that asked to be told of changes: a link holds what was typed, so nobody else is. */
 function listener() {
   const origin = flags.get('tell');
-  return framed && origin && URL.canParse(origin) && new URL(origin).origin === origin ? origin : null;
+  return framed && origin && URL.canParse?.(origin) && new URL(origin).origin === origin ? origin : null;
 }
 
 CoPartition.define();

@@ -2,8 +2,8 @@
 // script of its page and no module, so that it hears of all others; what the first paint needs is preloaded before it, so as not to wait for it.
 {
   const LINES = {
-    en: { why: 'Part of this page failed to load: ', again: 'Try again', file: 'To run without a web server, open the single-file version: ' },
-    id: { why: 'Ada bagian halaman ini yang gagal dimuat: ', again: 'Coba lagi', file: 'Dari disk, halaman ini harus berupa satu berkas. Buka saja: ' },
+    en: { old: 'This browser is too old for the live charts. They need Safari 17.2, Chrome 120 or Firefox 125, with WebAssembly SIMD.', why: 'Part of this page failed to load: ', again: 'Try again', file: 'To run without a web server, open the single-file version: ' },
+    id: { old: 'Browser ini terlalu lama untuk grafik interaktif. Perlu Safari 17.2, Chrome 120, atau Firefox 125, dengan WebAssembly SIMD.', why: 'Ada bagian halaman ini yang gagal dimuat: ', again: 'Coba lagi', file: 'Dari disk, halaman ini harus berupa satu berkas. Buka saja: ' },
   };
 
   /** @param {string} file */
@@ -14,7 +14,9 @@
     // The link stays in the address, and what was typed in the tab.
     button.addEventListener('click', () => location.reload());
     line.setAttribute('role', 'alert');
-    if (location.protocol === 'file:') {
+    // Such a browser may not even parse the scripts.
+    if (!('canParse' in URL)) line.textContent = LINES[lang].old;
+    else if (location.protocol === 'file:') {
       const whole = Object.assign(document.createElement('a'), { href: `./copartition.html${location.hash}`, textContent: 'copartition.html' });
       line.replaceChildren(LINES[lang].file, whole);
     } else line.append(button);

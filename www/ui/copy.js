@@ -25,7 +25,17 @@ function copyByCommand(text) {
     event.preventDefault();
   };
   document.addEventListener('copy', fill);
+  // Older versions of WebKit copy only if some text is selected. Behind a modal dialog, none can be.
+  let focused = document.activeElement;
+  while (focused?.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
+  const selected = document.createElement('textarea');
+  Object.assign(selected, { value: text, readOnly: true });
+  Object.assign(selected.style, { position: 'fixed', top: 0, opacity: 0, fontSize: '16px' });
+  (focused?.closest('dialog, [popover]') ?? document.body).append(selected);
+  selected.select();
   const isCopied = document.execCommand('copy');
+  if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  selected.remove();
   document.removeEventListener('copy', fill);
   return isCopied;
 }

@@ -46,6 +46,10 @@ export class Menu {
     const leave = (/** @type {FocusEvent} */ { relatedTarget: next }) =>
       next instanceof Element && !this.element.contains(next.assignedSlot ?? next) && this.close();
     this.element.addEventListener('focusout', leave, { signal });
+    // Before iOS 18.3, a tap outside does not dismiss a popover.
+    const tap = (/** @type {PointerEvent} */ event) =>
+      event.pointerType === 'touch' && !event.composedPath().includes(this.element) && this.close();
+    document.addEventListener('pointerdown', tap, { signal });
   }
 
   /** Opens towards the middle of the window. */
