@@ -127,10 +127,11 @@ async function inWebKit() {
     if (tries === 100) throw new Error("WebKitWebDriver does not answer");
     await new Promise((resolve) => { setTimeout(resolve, 100); });
   }
-  const { sessionId } = await ask("POST", "/session", { capabilities: { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation", "--geometry=1920x1080"] } } } });
+  const { sessionId } = await ask("POST", "/session", { capabilities: { alwaysMatch: { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } } });
   const session = `/session/${sessionId}`;
   ends.push(() => ask("DELETE", session));
   await ask("POST", `${session}/timeouts`, { script: 120_000 });
+  await ask("POST", `${session}/window/rect`, { width: 1920, height: 1080 });
   return {
     go: (url) => ask("POST", `${session}/url`, { url }),
     perform: (source) => ask("POST", `${session}/actions`, { actions: [source] }),
