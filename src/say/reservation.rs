@@ -104,7 +104,7 @@ mod tests {
             ("a=2&rows=BBCA,71;TLKM,29&panel=consumers&members=2", "The load is somewhat uneven: consumer 0 gets 71%."),
             ("a=2&rows=BBCA,40;TLKM,40;!null,20", "20% of the traffic has no key."),
             ("a=2&patterns=2026-<01..12>-<01..28>", "The keys are times"),
-            ("patterns=user-<1..9000>&panel=plan&assumed=members", "Assuming 3 consumers, keep 6 partitions."),
+            ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {
             let (sign, headline, line) = answer(fields);
             assert!(

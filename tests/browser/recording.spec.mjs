@@ -6,7 +6,8 @@ import { axe, expect, open, settled, test } from './support.mjs';
 
 const RECORDING = readFileSync(new URL('../../docs/samples/monitor.txt', import.meta.url));
 const SCAN = 'cart:2001\ncart:2002\nwallet:2001\nwallet:2002\nuser:2001:profile\nuser:2002:profile\n';
-const RUNS = 'With these tags, each of the 6 distinct transactions and scripts in this recording has its keys in one slot.';
+const RUNS =
+  'With these tags, each of the 6 distinct transactions and scripts in this recording has its keys in one slot.';
 
 const says = (page) => page.locator('.says');
 const report = (page) => page.locator('co-partition').evaluate((element) => element.report);

@@ -46,7 +46,10 @@ class Card {
     setAttribute(this.#name, 'title', name);
     const count = words.text('candidates.distinct', { n: distinct }, distinct);
     setText(this.#distinct, isIncomplete ? `> ${count}` : count);
-    patch(this.#result, [sign(mark), el('span', {}, el('b', {}, result), ' ', el('span', { 'data-incomplete': isIncomplete }, note))]);
+    patch(this.#result, [
+      sign(mark),
+      el('span', {}, el('b', {}, result), ' ', el('span', { 'data-incomplete': isIncomplete }, note)),
+    ]);
   }
 }
 

@@ -52,7 +52,8 @@ export function addTopic(actions, kind = 'keyed') {
   const open = settings.isOwn ? [`assumed=${[...settings.assumed, id, `${id}.client`]}`] : [];
   const join = count === 2 ? [`join=${kind}`] : [];
   actions.send({ type: 'append', text: [`topics=${count}`, ...settingsOfTopic, ...join, ...open].join('&') }, 'topics');
-  const isBroken = report.verdict.id !== 'topics-differ' && report.verdict.lights.some(({ needed, on }) => needed && !on);
+  const isBroken =
+    report.verdict.id !== 'topics-differ' && report.verdict.lights.some(({ needed, on }) => needed && !on);
   // Consumers shows all topics in the order entered.
   if (count > 2 && !isBroken && settings.panel !== 'consumers') selectTopic(actions, id, 'b');
 }

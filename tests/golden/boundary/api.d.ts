@@ -123,6 +123,7 @@ export class View {
     formatFor(topic: string, client: string): string | undefined;
     goal(language: Language): string | undefined;
     hit(chart: string, x: number, y: number): string | undefined;
+    keyCards(language: Language): KeyCard[];
     keyLabel(id: number): string | undefined;
     keyRow(id: number): KeyRow | undefined;
     keys(query: KeyQuery): KeyWindow;
@@ -516,6 +517,7 @@ export interface DrawOptions {
     width: number;
     height: number;
     ratio: number;
+    bitmap?: number;
     dark: boolean;
     forced?: number[];
     labels: string;
@@ -532,6 +534,7 @@ export interface DrawOptions {
     captioned?: boolean;
     lanes?: [number, number][];
     corner?: [number, number];
+    clientIds?: string;
 }
 
 export interface EditedRows {
@@ -711,6 +714,12 @@ export interface KeyCandidate {
     isIncomplete: boolean;
     isHot: boolean | null;
     load: TopicLoad;
+}
+
+export interface KeyCard {
+    sign: string;
+    result: string;
+    note: string;
 }
 
 export interface KeyExcerpt {
