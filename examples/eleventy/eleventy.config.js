@@ -1,3 +1,4 @@
 export default function (config) {
-  config.addPassthroughCopy({ 'node_modules/copartition': 'copartition' });
+  config.addPassthroughCopy({ static: '/' });
+  config.ignores.add('static/**');
 }

@@ -12,7 +12,7 @@ export const EARLY_STYLE = `
   input::placeholder { color: inherit; opacity: 0.75; font-size: 14px; }
 }
 .room:has(> .early:not([data-form='app'])) { overflow: clip; }
-.early:not([data-form='app']) ~ slot { position: relative; top: 56px; display: flow-root; }
+.early:not([data-form='app']) ~ slot { position: relative; top: 88px; display: flow-root; }
 
 .early[data-form='app'] { --top: 0px; --right: 154px; --left: 16px; }
 .early[data-form='playground'] { --top: 11px; --right: 115px; --left: 17px; }

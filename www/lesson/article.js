@@ -13,7 +13,7 @@ export function articleCode({ name, text }, words, { site, question, answer }) {
   // The article's site has neither the author's link nor their file, so the code holds the whole lesson.
   const source = text ? `link="v1:lesson=${OWN}&amp;${linkField('lesson.text', text)}"` : `lesson="${name}"`;
   return [
-    `<script type="module" src="${xml(site ?? 'copartition/')}co-partition-define.js"></script>`,
+    `<script type="module" src="${xml(site ?? '/copartition/')}co-partition-define.js"></script>`,
     `<co-partition ${source} lang="${words.lang}">`,
     `  <p>${xml(question)}</p>`,
     `  <details><summary>${xml(words.text('lesson.skip'))}</summary><p>${xml(answer)}</p></details>`,

@@ -13,7 +13,7 @@ const html = (text) => text.replace(/[&<>"{]/g, (character) => ENTITIES[characte
 export const attributesCode = (attributes) => Object.entries(attributes).map(([name, value]) => (value ? ` ${name}="${html(value)}"` : ` ${name}`)).join('');
 
 /** Where the README puts the folder, for a page without a public address. */
-const NO_SITE = 'copartition/';
+export const NO_SITE = '/copartition/';
 
 /**
  * The folder of the full page, which has the element and the frame too; `null` where that came from no server.
@@ -54,9 +54,11 @@ export function presetPage(link, presets) {
 /** The element with a static figure inside. @param {string} link @param {Record<string, string>} attributes @param {string} figure */
 export const figureCode = (link, attributes, figure) => `<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
 
-/** The tags that make a page's figures live. The preload starts the engine's download before the script asks for it. @param {string | null} site */
-export const scriptCode = (site) =>
-  `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n<link rel="preload" href="${html(site ?? NO_SITE)}pkg/copartition_bg.wasm" as="fetch" crossorigin="anonymous">\n`;
+/** A figure's result as its only fallback. @param {string} result */
+export const resultCode = (result) => `<p>${html(result)}</p>\n`;
+
+/** The tag that makes a page's figures live. @param {string | null} site */
+export const scriptCode = (site) => `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n`;
 
 /** Shrinks an iframe to its content. On a site that removes scripts, the iframe keeps the height that a phone needs. */
 export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, data }) => { if (data?.type === 'copartition:height') for (const frame of document.querySelectorAll('iframe')) if (frame.contentWindow === source) frame.height = Math.min(data.height, 4000); });</script>\n`;

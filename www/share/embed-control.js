@@ -34,9 +34,10 @@ export class OneControl {
 
   /**
    * @param {import('./share.js').Sharing} stage @param {import('./share.js').Shown} now @param {import('../base/engine.js').Choices} choices
-   * @param {import('../base/form.js').Form | null} pasted the form of the figure that the scenario came from @param {() => void} onChange
+   * @param {import('../base/form.js').Form | null} pasted the form of the figure that the scenario came from
+   * @param {import('./embed-choices.js').EmbedChoices} kept @param {() => void} onChange
    */
-  constructor(stage, now, choices, pasted, onChange) {
+  constructor(stage, now, choices, pasted, kept, onChange) {
     this.#stage = stage;
     this.#now = now;
     this.#choices = choices;
@@ -61,6 +62,8 @@ export class OneControl {
       ...this.#radios.map((radio) => el('label', {}, radio, labelOf(radio.value))),
     );
     this.#yours.checked = pasted ? pasted.fields.includes('yours') : selected === 'none' && showsYourKey(report);
+    if (showsYourKey(report)) this.#yours.checked = kept.hasYourKey ?? this.#yours.checked;
+    this.#yours.addEventListener('change', () => (kept.hasYourKey = this.#yours.checked));
     const hidden = !showsYourKey(report) && !this.#yours.checked;
     const yours = el('div', { class: 'embed-fields', hidden }, el('label', {}, this.#yours, words.text('embed.yours')));
     // Without a form, Chromium keeps removed radio buttons in the shadow root's group, and with them the whole dialog.

@@ -1,5 +1,6 @@
 // The embed dialog: a preview, its options, and the ways to put a figure on another page.
 
+import { MAIN_PANELS } from '../base/capabilities.js';
 import { choices, engine } from '../base/engine.js';
 import { replaceFields, splitLink, valueOf, withoutFields } from '../base/fields.js';
 import { CAPTIONED, PLAYGROUND, roomOf } from '../base/heights.js';
@@ -8,18 +9,21 @@ import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
 import { el, setText } from '../ui/dom.js';
 import {
+  NO_SITE,
   RESIZE_SCRIPT,
   figureCode,
   frameCode,
   iframeTag,
   isPublic,
   pageAddress,
+  resultCode,
   scriptCode,
   siteOf,
 } from './address.js';
 import { disclosure } from './disclosure.js';
 import { assumedLine, confirmation } from './embed-assumed.js';
-import { ARCHIVE, engineWarning, hasArchive, loadArchive } from './embed-files.js';
+import { choicesFor } from './embed-choices.js';
+import { ARCHIVE, engineWarning, folderField, hasArchive, loadArchive } from './embed-files.js';
 import { choiceRow, embedForm } from './embed-form.js';
 import { needsEngine } from './embed-idea.js';
 import { cardImage, cardPng, imageCode } from './embed-image.js';
@@ -44,16 +48,19 @@ const titleOf = (/** @type {string} */ lead) => `${NAME}: ${inLine(lead)}`;
 /** Built for the scenario that is shown, and discarded when it closes. */
 export class EmbedDialog {
   #stage;
+  /** The page's scenario, on the panel that the dialog has chosen. */
   #shown;
+  #kept;
+  #form = el('div', { class: 'embed-form' });
+  #folderField;
   #site;
-  /** The site, if readers can reach it. Otherwise the code has relative addresses. */
+  /** The site, if readers can reach it. */
   #publicSite;
   /** @type {Promise<string> | undefined} */
   #engineWarning;
   #preview;
   /** @type {string} */
   #theme;
-  #width = innerWidth < 700 ? 'phone' : 'article';
   #height;
   /** @type {import('./embed-idea.js').Attributes} */
   #attributes = {};
@@ -65,9 +72,7 @@ export class EmbedDialog {
   #issue = el('p', { class: 'issue', role: 'alert' });
   /** The form's latest figure. @type {Promise<unknown> | null} */
   #choosing = null;
-  #place = 'html';
   #saveImage;
-  #live = el('input', { type: 'checkbox' });
   #actions = el('div', { class: 'embed-actions' });
   #image = el('div', { class: 'embed-image' });
   #closed = new AbortController();
@@ -77,18 +82,20 @@ export class EmbedDialog {
   /** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
   constructor(stage, saveImage) {
     this.#saveImage = saveImage;
-    this.#live.addEventListener('change', () => {
-      this.#showActions();
-      this.#live.focus();
-    });
     this.#stage = { ...stage, whole: () => stage.whole(this.#confirming) };
     const { report, frame, words, state } = (this.#shown = stage.shown());
     this.#site = siteOf(stage.full());
     this.#publicSite = isPublic(this.#site) ? this.#site : null;
     this.#scenario = report.link;
-    this.#theme = state.scenario.figure?.theme ?? report.settings.theme;
+    const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
+    this.#kept = choicesFor(host, this.#shown);
+    this.#folderField = folderField(words, this.#publicSite ?? NO_SITE, this.#folder, (folder) => {
+      this.#kept.folder = folder;
+      this.#showResult('', '');
+    });
+    this.#theme = this.#kept.theme ?? state.scenario.figure?.theme ?? report.settings.theme;
     this.#height = Promise.resolve(roomOf(report.settings.panel));
-    this.#preview = new EmbedPreview(/** @type {ShadowRoot} */ (frame.getRootNode()).host);
+    this.#preview = new EmbedPreview(host);
     this.#code.ariaLabel = words.text('share.head.embed');
   }
 
@@ -125,21 +132,31 @@ export class EmbedDialog {
     frame.append(dialog);
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
-    const change = () => this.#choose(form.chosen());
-    const form = embedForm(this.#stage, this.#shown, await choices(), change, signal);
-    body.append(this.#options(report.linkComplete ? form : null));
+    const offered = await choices();
+    body.append(this.#options((panel) => this.#showForm(panel, offered)));
     if (!report.linkComplete) this.#confirm({ attributes: {}, fields: [] });
     dialog.showModal();
     if (!report.linkComplete) return;
 
     const preview = this.#preview;
-    const width = this.#choice('embed.width', Object.keys(WIDTHS), this.#width, (name) =>
-      preview.resize((this.#width = name)),
+    const width = this.#choice('embed.width', Object.keys(WIDTHS), this.#kept.width, (name) =>
+      preview.resize((this.#kept.width = name)),
     );
     width.append(el('span', { class: 'hint' }, words.text('embed.previewHint')));
     // The preview can be measured only in the document.
     body.prepend(el('div', { class: 'embed-stage' }, width, preview.element));
-    await change();
+    await this.#showForm(report.settings.panel, offered);
+  }
+
+  /** @param {string} panel @param {import('../base/engine.js').Choices} offered */
+  #showForm(panel, offered) {
+    const page = this.#stage.shown();
+    const link = replaceFields(page.report.link, [`panel=${panel}`]);
+    this.#shown = panel === page.report.settings.panel ? page : { ...page, ...this.#stage.peek(link), preset: null };
+    const change = () => this.#choose(form.chosen());
+    const form = embedForm(this.#stage, this.#shown, this.#kept, offered, change, this.#closed.signal);
+    this.#form.replaceChildren(form.title, el('div', { class: 'embed-sized' }, ...form.rows));
+    return change();
   }
 
   /** Lists the assumed values that a figure depends on, and returns its link, which has them as given. @param {import('./embed-idea.js').Embed} embed */
@@ -176,32 +193,36 @@ export class EmbedDialog {
     };
     // One measurement at a time, since each resizes the preview.
     await (this.#height = this.#height.then(measure));
-    preview.resize(this.#width);
+    preview.resize(this.#kept.width);
   }
 
-  /** @param {ReturnType<typeof embedForm> | null} form */
-  #options(form) {
-    const { words } = this.#shown;
+  /** @param {(panel: string) => void} setPanel */
+  #options(setPanel) {
+    const { words, report } = this.#shown;
+    const { panel, topics } = report.settings;
+    const panels = [...new Set([...MAIN_PANELS.filter((id) => id !== 'alignment' || topics > 1), panel])];
+    const hasPanels = report.linkComplete && report.keys.distinct > 0;
     const setPlace = (/** @type {string} */ place) => {
-      this.#place = place;
+      this.#kept.place = place;
       this.#showActions();
     };
     this.#showActions();
     return el(
       'div',
       { class: 'embed-options' },
-      this.#choice('embed.place', ['html', 'mdx', 'images', 'iframes'], this.#place, setPlace),
-      form?.title ?? '',
-      el('div', { class: 'embed-sized' }, ...(form?.rows ?? [])),
+      this.#choice('embed.place', ['html', 'mdx', 'images', 'iframes'], this.#kept.place, setPlace),
+      hasPanels ? choiceRow(words, 'embed.panel', panels, panel, setPanel, this.#closed.signal, 'tabs') : '',
+      this.#form,
       this.#issue,
       this.#assumed,
+      this.#folderField,
       this.#choice('page.theme', ['auto', 'light', 'dark'], this.#theme, (theme) => {
-        this.#theme = this.#preview.figure.theme = theme;
+        this.#theme = this.#kept.theme = this.#preview.figure.theme = theme;
         this.#showActions();
       }),
       el('p', { class: 'hint embed-sized' }, words.text('embed.autoHint')),
       this.#image,
-      form ? el('p', { class: 'hint' }, words.text('embed.pasteBack')) : '',
+      report.linkComplete ? el('p', { class: 'hint' }, words.text('embed.pasteBack')) : '',
     );
   }
 
@@ -215,11 +236,12 @@ export class EmbedDialog {
   /** The one action for where the figure goes. */
   #showActions() {
     this.#showResult('', '');
-    this.#actions.dataset.place = this.#place;
+    this.#actions.dataset.place = this.#kept.place;
     this.#image.replaceChildren();
-    if (this.#place === 'images') this.#showImage();
-    else if (this.#place === 'mdx') this.#actions.replaceChildren(...this.#forMdx());
-    else this.#actions.replaceChildren(...(this.#place === 'html' ? this.#forHtml() : this.#forIframes()));
+    this.#folderField.hidden = !this.#isLive;
+    if (this.#kept.place === 'images') this.#showImage();
+    else if (this.#kept.place === 'mdx') this.#actions.replaceChildren(...this.#forMdx());
+    else this.#actions.replaceChildren(...(this.#kept.place === 'html' ? this.#forHtml() : this.#forIframes()));
   }
 
   /** Scripts in inserted HTML do not run, so the site must load the element itself. */
@@ -259,13 +281,29 @@ export class EmbedDialog {
   }
 
   #forHtml() {
-    const { words, report } = this.#shown;
-    const isOptional = !needsEngine(this.#attributes, report);
+    const isOptional = !needsEngine(this.#attributes, this.#shown.report);
     return [
-      isOptional ? el('label', {}, this.#live, words.text('embed.live')) : '',
+      isOptional ? this.#checkbox('isLive', 'embed.live') : '',
+      this.#isLive ? this.#checkbox('hasStaticChart', 'embed.static') : '',
       this.#action(this.#isLive ? 'element' : 'snippet', 'copy-element', () => this.#copy(this.#elementCode())),
       ...(this.#isLive ? this.#hosting() : []),
     ];
+  }
+
+  /** @param {'isLive' | 'hasStaticChart'} name @param {string} label a message ID */
+  #checkbox(name, label) {
+    const box = el('input', { type: 'checkbox', name, checked: this.#kept[name] });
+    box.addEventListener('change', () => {
+      this.#kept[name] = box.checked;
+      this.#showActions();
+      /** @type {HTMLElement} */ (this.#actions.querySelector(`[name="${name}"]`)).focus();
+    });
+    return el('label', {}, box, this.#shown.words.text(label));
+  }
+
+  /** The address of the element's files. */
+  get #folder() {
+    return this.#kept.folder ?? this.#publicSite ?? NO_SITE;
   }
 
   /** Without a public site, the files are the second step. */
@@ -281,8 +319,7 @@ export class EmbedDialog {
       this.#status.textContent = words.text('embed.preparing');
       const archive = await loadArchive(this.#site);
       if (archive) save(archive, ARCHIVE);
-      const next = this.#publicSite ? 'embed.replaceSite' : 'embed.filesSaved';
-      this.#status.textContent = words.text(archive ? next : 'embed.noArchive', { site: this.#site ?? '' });
+      this.#status.textContent = words.text(archive ? 'embed.filesSaved' : 'embed.noArchive');
     };
     return this.#action('files', 'download-files', download);
   }
@@ -310,8 +347,8 @@ export class EmbedDialog {
 
   get #isLive() {
     const { report } = this.#shown;
-    const isWanted = this.#place === 'html' && (this.#live.checked || needsEngine(this.#attributes, report));
-    return report.linkComplete && (this.#place === 'iframes' || isWanted);
+    const isWanted = this.#kept.place === 'html' && (this.#kept.isLive || needsEngine(this.#attributes, report));
+    return report.linkComplete && (this.#kept.place === 'iframes' || isWanted);
   }
 
   /** The address of the full page, if it is public. */
@@ -371,7 +408,7 @@ export class EmbedDialog {
     const link = await toFragment(this.#link);
     return (
       frameCode({
-        site: this.#publicSite,
+        site: this.#folder,
         link,
         attributes: this.#attributes,
         title: titleOf((await this.#fallback()).lead),
@@ -384,16 +421,18 @@ export class EmbedDialog {
     const { dark, report } = this.#shown;
     await this.#height;
     const isDark = this.#theme === 'auto' ? dark : this.#theme === 'dark';
-    const figure = (await this.#fallback((svg) => svg(NARROW, isDark))).html();
+    const isShort = this.#isLive && !this.#kept.hasStaticChart;
+    const { lead, html } = await this.#fallback((svg) => svg(NARROW, isDark));
+    const figure = isShort ? resultCode(inLine(lead)) : html();
     if (!report.linkComplete) return figure;
     // A snippet has its own height.
     const room =
-      'caption' in this.#attributes
+      'caption' in this.#attributes && !isShort
         ? ''
         : `display: flow-root; min-height: ${fixedHeight(this.#attributes) || this.#preview.heights.at(-1)}px`;
     const attributes = { ...this.#attributes, ...(this.#full && { full: this.#full }), ...(room && { style: room }) };
     return (
-      (this.#isLive ? scriptCode(this.#publicSite) : '') + figureCode(await toFragment(this.#link), attributes, figure)
+      (this.#isLive ? scriptCode(this.#folder) : '') + figureCode(await toFragment(this.#link), attributes, figure)
     );
   }
 
@@ -408,8 +447,8 @@ export class EmbedDialog {
   async #copy(code) {
     const { words } = this.#shown;
     const isCopied = await copy(code);
-    const copied = this.#isLive && !this.#publicSite ? 'embed.needsFiles' : 'page.copied';
-    this.#showResult(words.text(isCopied ? copied : 'share.byHand'), await code);
+    const copied = this.#isLive && this.#folder !== this.#publicSite ? 'embed.needsFiles' : 'page.copied';
+    this.#showResult(words.text(isCopied ? copied : 'share.byHand', { folder: this.#folder }), await code);
     if (isCopied) return;
     this.#code.focus();
     this.#code.select();

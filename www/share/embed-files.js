@@ -1,6 +1,8 @@
 // The files that an author uploads for a live figure.
 
 import { isAlone, load } from '../base/files.js';
+import { freshId } from '../ui/controls.js';
+import { el, exactField } from '../ui/dom.js';
 import { isLocal } from './address.js';
 
 export const ARCHIVE = 'copartition.zip';
@@ -24,4 +26,20 @@ export async function engineWarning(words) {
     .catch(() => null);
   const n = Math.round((file?.size ?? 0) / 1e6);
   return n > MAX_OPTIMIZED ? words.text('embed.unoptimized', { n }) : '';
+}
+
+/**
+ * The field for the address of the files. `onChange` gets a folder's address, or undefined if the field is empty.
+ * @param {import('../base/words.js').Words} words @param {string} usual @param {string} initial @param {(folder?: string) => void} onChange
+ */
+export function folderField(words, usual, initial, onChange) {
+  const hint = el('p', { class: 'hint', id: freshId() }, words.text('embed.folderHint'));
+  const input = exactField('input', {
+    value: initial,
+    placeholder: usual,
+    inputmode: 'url',
+    'aria-describedby': hint.id,
+  });
+  input.addEventListener('input', () => onChange(input.value.trim().replace(/[^/]$/, '$&/') || undefined));
+  return el('div', {}, el('label', { class: 'embed-values' }, el('b', {}, words.text('embed.folder')), input), hint);
 }

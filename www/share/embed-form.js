@@ -16,13 +16,13 @@ const MAX_TITLE_LENGTH = 80;
 /** @typedef {import('../base/engine.js').Choices} Choices */
 
 /**
- * A labelled row of buttons. Each value is worded by the message `embed.VALUE`.
+ * A labelled row of buttons. Each value is worded by the message `PREFIX.VALUE`.
  * @param {Words} words @param {string} label a message ID @param {string[]} values @param {string} initial
  * @param {(value: string) => void} onChange @param {AbortSignal} signal
  */
-export function choiceRow(words, label, values, initial, onChange, signal) {
+export function choiceRow(words, label, values, initial, onChange, signal, prefix = 'embed') {
   const show = (/** @type {string} */ value) =>
-    choice.update(value, words.text(label), (id) => words.text(`embed.${id}`));
+    choice.update(value, words.text(label), (id) => words.text(`${prefix}.${id}`));
   const choose = (/** @type {string} */ _, /** @type {string} */ value) => {
     show(value);
     onChange(value);
@@ -64,18 +64,23 @@ function severalControls(now, choices, pasted, onChange, signal) {
 }
 
 /**
- * The form's rows, and its figure or the message about what prevents it. It starts as the figure that was pasted, if there is one.
- * @param {import('./share.js').Sharing} stage @param {Shown} now @param {Choices} choices @param {() => void} onChange @param {AbortSignal} signal
+ * The form's rows, and its figure or the message about what prevents it. It starts as the figure that was pasted or last chosen.
+ * @param {import('./share.js').Sharing} stage @param {Shown} now @param {import('./embed-choices.js').EmbedChoices} kept @param {Choices} choices @param {() => void} onChange @param {AbortSignal} signal
  */
-export function embedForm(stage, now, choices, onChange, signal) {
-  const { figure } = now.state.scenario;
-  /** @type {string} */
-  let size = figure?.controls === 'playground' ? 'playground' : (figure?.size ?? 'captioned');
-  // Compact and Standard are offered only for a figure that has that size.
-  const offered = [...new Set(['captioned', 'playground', size])];
-  const pasted = figure && formOf({ controls: figure.controls, isCompact: size !== 'standard', isStatic: false });
-  const one = new OneControl(stage, now, choices, size === 'captioned' ? pasted : null, onChange);
-  const several = severalControls(now, choices, size === 'captioned' ? null : pasted, onChange, signal);
+export function embedForm(stage, now, kept, choices, onChange, signal) {
+  const { panel } = now.report.settings;
+  const figure = kept.figures.get(panel);
+  const first = figure?.controls === 'playground' ? 'playground' : (figure?.size ?? 'captioned');
+  // Compact and Standard are offered only for a figure that has that size. Their static chart is the page's.
+  const offered = [
+    ...new Set(['captioned', 'playground', ...(panel === stage.shown().report.settings.panel ? [first] : [])]),
+  ];
+  let size = [kept.size ?? first, first].find((one) => offered.includes(one)) ?? 'captioned';
+  const pasted = figure
+    ? formOf({ controls: figure.controls, isCompact: first !== 'standard', isStatic: false })
+    : null;
+  const one = new OneControl(stage, now, choices, first === 'captioned' ? pasted : null, kept, onChange);
+  const several = severalControls(now, choices, first === 'captioned' ? null : pasted, onChange, signal);
   const heading = el('input', { type: 'text', maxlength: MAX_TITLE_LENGTH, autocomplete: 'off' });
   heading.value = figure?.heading ?? '';
   heading.addEventListener('input', onChange);
@@ -87,7 +92,16 @@ export function embedForm(stage, now, choices, onChange, signal) {
       : { ...embed, attributes: { ...embed.attributes, heading: heading.value.trim() } };
   /** @returns {Promise<Embed | string>} */
   async function chosen() {
-    if (size === 'captioned') return titled(await one.embed());
+    if (size === 'captioned') {
+      const embed = titled(await one.embed());
+      if (typeof embed !== 'string')
+        kept.figures.set(panel, {
+          size: 'captioned',
+          controls: embed.attributes.controls ?? '',
+          heading: heading.value,
+        });
+      return embed;
+    }
     if (size === 'playground') return playgroundEmbed(now.report);
     const controls = several.value();
     // The default is left out: `none` for a compact figure, and `basic` otherwise.
@@ -101,7 +115,7 @@ export function embedForm(stage, now, choices, onChange, signal) {
     hint.hidden = size !== 'playground';
   };
   const setSize = (/** @type {string} */ to) => {
-    size = to;
+    size = kept.size = to;
     showSize();
     onChange();
   };

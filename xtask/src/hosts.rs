@@ -109,6 +109,9 @@ fn alone(examples: &Path, site: &Path, hosts: &Path, snippet: &Snippet) -> Resul
     wipe(&alone)?;
     for (name, made) in PROJECTS {
         let project = hosts.join("projects").join(name);
+        if name == "eleventy" {
+            copy(site, &project.join("static/copartition"), &[])?;
+        }
         built(&examples.join(name), &project, || snippet.paste(name, &project))?;
         copy(&project.join(made), &alone.join(name), &[])?;
     }

@@ -1,0 +1,97 @@
+// The embed dialog's unedited code in a Markdown post, built as the recipes say.
+
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+
+import { act, copiesOnlyAtPress, downloadFiles, expect, menu, open, settled, test } from '../browser/support.mjs';
+import { serve } from './server.mjs';
+
+const ELEVENTY = resolve('target/hosts/projects/eleventy/node_modules/@11ty/eleventy/cmd.cjs');
+const GENERATORS = {
+  hugo: { posts: 'content/posts', base: '/hugo', build: ['hugo', '--quiet', '--destination', '_site/hugo'] },
+  eleventy: { posts: 'posts', base: '', build: [process.execPath, ELEVENTY, '--quiet'] },
+};
+
+/** Copies a playground and three figures, and unzips the files. */
+async function author(page, staticFolder, base) {
+  await open(page, '', false);
+  await copiesOnlyAtPress(page);
+  const [dialog, codes] = [page.getByRole('dialog'), []];
+  const press = (name) => () => dialog.locator('.embed-options').getByRole('button', { name, exact: true }).click();
+  const copy = async () => {
+    await act(page, 'copy-element').click();
+    await expect(dialog.locator('footer > textarea')).toBeVisible();
+    codes.push(await dialog.locator('footer > textarea').inputValue());
+  };
+  const actions = [
+    () => menu(page, 'share'),
+    () => act(page, 'embed').click(),
+    press('Playground'),
+    ...(base ? [() => dialog.getByLabel('Files are at').fill(`${base}/copartition`)] : []),
+    copy,
+    press('One idea'),
+    () => dialog.getByLabel('Readers can type a key').check(),
+    ...[copy, press('Load'), copy, press('Redis'), copy],
+    () => downloadFiles(page, staticFolder),
+  ];
+  for (const action of actions) await action();
+  expect(actions.length).toBeLessThanOrEqual(15);
+  return codes;
+}
+
+async function typeInEach(page) {
+  const figures = await page.locator('co-partition').all();
+  for (const figure of figures) {
+    await figure.scrollIntoViewIfNeeded();
+    await figure.locator('.add, [data-field="yours"]').filter({ visible: true }).pressSequentially('maple\n');
+    await expect(figure.locator('.says, .result')).toContainText('maple');
+  }
+  const panels = await Promise.all(figures.map((figure) => figure.evaluate(({ panel }) => panel)));
+  expect(panels).toEqual(['mapping', 'mapping', 'load', 'redis']);
+}
+
+for (const [name, { posts, base, build }] of Object.entries(GENERATORS))
+  test(`a post of ${name} takes a key in a playground and three figures`, { tag: '@full' }, async ({ page }, info) => {
+    test.slow();
+    const project = info.outputPath();
+    cpSync(`examples/${name}`, project, { recursive: true });
+    const codes = await author(page, join(project, 'static'), base);
+    mkdirSync(join(project, posts), { recursive: true });
+    writeFileSync(join(project, posts, 'name.md'), `---\ntitle: Keys\n---\n\n${codes.join('\nSome prose.\n\n')}`);
+    execFileSync(build[0], build.slice(1), { cwd: project });
+    const blog = await serve(join(project, '_site'), { charset: 'utf-8' });
+    await page.goto(`${blog.address}${base}/posts/name/`);
+    await typeInEach(page);
+    await blog.close();
+  });
+
+test('the code is short, the dialog keeps its choices, and figures far below load no engine', async ({
+  page,
+}, info) => {
+  test.slow();
+  const codes = await author(page, info.outputPath('blog'), '/blog');
+  for (const code of codes) expect(Buffer.byteLength(code.replace(/link="[^"]*"/, 'link=""'))).toBeLessThan(600);
+  const notices = readFileSync(info.outputPath('blog/copartition/NOTICES.txt'), 'utf8');
+  for (const crate of ['plotters', 'qrcodegen', 'calamine']) expect(notices).toContain(`\n${crate} `);
+
+  await page.getByRole('button', { name: 'Close' }).click();
+  expect(await page.locator('main > co-partition').evaluate(({ link }) => link)).toBe('v1:');
+  await menu(page, 'share');
+  await act(page, 'embed').click();
+  await act(page, 'copy-element').click();
+  await expect(page.locator('.embed-dialog footer > textarea')).toHaveValue(codes[1]);
+  await page.getByLabel('Include a static chart').check();
+  await act(page, 'copy-element').click();
+  await expect(page.locator('.embed-dialog footer > textarea')).toHaveValue(/<svg/);
+
+  const blog = await serve(info.outputPath(), {
+    page: `<meta charset="utf-8"><p style="height: 4000px"></p>${codes.join('')}`,
+  });
+  await page.goto(`${blog.address}/page.html`);
+  await settled(page);
+  const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+  expect(loaded.filter((name) => name.includes('/pkg/'))).toEqual([]);
+  await typeInEach(page);
+  await blog.close();
+});
