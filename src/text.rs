@@ -5,6 +5,7 @@ pub(crate) mod distinct;
 pub(crate) mod labels;
 pub(crate) mod number;
 pub(crate) mod shorten;
+pub(crate) mod tagged;
 pub(crate) mod topic_names;
 
 #[cfg(feature = "chart")]

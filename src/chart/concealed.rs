@@ -10,6 +10,7 @@ use alloc::{
 };
 
 use super::{
+    Extras,
     geometry::Rect,
     mapping, number,
     pen::{Pen, RANDOM_DASH},
@@ -50,11 +51,12 @@ struct Item {
     share: Option<f64>,
 }
 
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
+pub(super) fn compose(pen: &mut Pen, report: &Report) {
     let shown = report.shown();
     let has_lines = shown.mapping.has_few_keys && !shown.is_single() && shown.alignment.compared_keys() > 0;
     if matches!(report.panel(), Panel::Mapping | Panel::Change) && has_lines {
-        return mapping::compose(pen, &without_topic_b(shown), states);
+        let concealed = without_topic_b(shown);
+        return mapping::compose(pen, &concealed, &States::new(&concealed, pen.look, &Extras::default()));
     }
     let columns = columns(pen, report);
     let count = columns.len() as f64;

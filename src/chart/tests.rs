@@ -201,6 +201,29 @@ fn any_five_typed_keys_are_named_among_those_of_the_example() {
 }
 
 #[test]
+fn the_newest_typed_key_is_named_at_both_rails() {
+    for seed in 0..288 {
+        let origin = if seed < 144 { "" } else { "origin=own&" };
+        let fields = format!("{origin}a={}&b={}", 1 + seed % 12, 1 + seed / 12 % 12);
+        let keys: Vec<_> = (0..=seed % 10).map(|index| format!("u{index}{seed}")).collect();
+        let case = typed_into_example(&fields, &keys);
+        for size in [PAGE, PHONE, [358.0, 170.0]] {
+            let marks = case.plain(Drawing::Full(Chart::Mapping), size);
+            assert_eq!(texts(&marks).iter().filter(|text| **text == keys[0]).count(), 2, "{fields} at {size:?}");
+        }
+    }
+}
+
+#[test]
+fn names_use_spare_width_before_they_are_folded() {
+    for size in [PAGE, [664.0, 240.0], PHONE.map(|length| length + 10.0)] {
+        let marks = Case::new("b=12&rows=ASII;GOTO;ICBP", None).plain(Drawing::Full(Chart::Mapping), size);
+        let count = |key| texts(&marks).iter().filter(|text| **text == key).count();
+        assert_eq!(["ASII", "GOTO", "ICBP"].map(count), [2; 3], "{size:?}");
+    }
+}
+
+#[test]
 fn the_slot_chart_counts_its_rows_and_the_matrix_marks_its_counts() {
     let case = typed_into_example("", &["alice", "bob", "carol", "dave", "erin"].map(String::from));
     for size in [PAGE, PHONE] {
@@ -328,6 +351,14 @@ fn the_concealed_chart_does_not_depend_on_the_result() {
         let marks = |fields: &str| Case::new(&format!("panel={panel}&{fields}"), None).plain(Drawing::Concealed, PAGE);
         assert!(marks("") == marks(other), "{panel}");
     }
+}
+
+#[test]
+fn the_concealed_chart_hides_where_the_readers_key_goes() {
+    let case = Case::new("", None);
+    let (scenario, issues) = link::read("v1:yours=cypr", None);
+    let with_key = Case { report: report(&scenario, issues), ..Case::new("", None) };
+    assert!(with_key.plain(Drawing::Concealed, PAGE) == case.plain(Drawing::Concealed, PAGE));
 }
 
 #[test]

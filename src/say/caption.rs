@@ -20,7 +20,11 @@ mod yours;
 #[derive(Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 pub struct SaidCaption {
-    /// The result, and where the reader's key goes.
+    /// Where the reader's key goes, which is said first; empty without one.
+    pub yours: Text,
+    #[serde(rename = "yourSign")]
+    pub your_sign: &'static str,
+    /// The result for the scenario's keys.
     pub line: Text,
     /// The name of the sign before it.
     pub sign: &'static str,
@@ -49,8 +53,15 @@ impl SaidCaption {
             (None, _) => (voice.legend(), Vec::new()),
         };
         let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
-        let line = Text::join([line::result(voice)].into_iter().chain(yours::sentence(voice)));
-        Self { line, sign: sign::of_result(voice).id(), chart, legend, marks }
+        let yours = yours::sentence(voice);
+        let your_sign = sign::of_key(voice, yours.as_ref().and_then(|_| yours::is_together(voice))).id();
+        let (line, sign) = (line::result(voice), sign::of_result(voice).id());
+        Self { yours: yours.unwrap_or_default(), your_sign, line, sign, chart, legend, marks }
+    }
+
+    /// Both sentences as one line.
+    pub(crate) fn text(&self) -> Text {
+        Text::join([self.yours.clone(), self.line.clone()])
     }
 }
 

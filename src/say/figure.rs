@@ -49,7 +49,7 @@ impl Voice<'_> {
     /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption. Without a picture, Trace has a table.
     pub fn captioned_figure(&self, picture: &str) -> String {
         let steps = self.steps_table().filter(|_| picture.is_empty());
-        self.figure_above(steps.as_deref().unwrap_or(picture), &SaidCaption::of(self).line)
+        self.figure_above(steps.as_deref().unwrap_or(picture), &SaidCaption::of(self).text())
     }
 
     /// The table that stands in for the drawing of Trace.

@@ -18,21 +18,30 @@ pub(super) fn of_result(voice: &Voice) -> Sign {
     }
 }
 
+/// The sign of one key or step, which is no better than that of the whole result.
+pub(super) fn of_key(voice: &Voice, matches: Option<bool>) -> Sign {
+    match (matches, of_result(voice)) {
+        (None, _) => Sign::None,
+        (_, Sign::Undecided) => Sign::Undecided,
+        (Some(false), _) => Sign::Mismatch,
+        (Some(true), Sign::Mismatch | Sign::Problem) => Sign::Reserved,
+        (Some(true), sign) => sign,
+    }
+}
+
 /// The sign of the headline. It is that of the result, unless the headline is about a step of a replay, or about the key with this id.
 #[cfg(feature = "svg")]
 pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> Sign {
     use crate::report::records::EventOutcome;
 
     let (report, of_result) = (voice.report, of_result(voice));
-    // One key or step is no better than the whole result.
-    let of_match = if matches!(of_result, Sign::Mismatch | Sign::Problem) { Sign::Reserved } else { of_result };
     if of_result == Sign::Undecided {
         of_result
     } else if let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == key) {
-        row.lines_up.map_or(Sign::None, |matches| if matches { of_match } else { Sign::Mismatch })
+        of_key(voice, row.lines_up)
     } else if let Some(records) = report.records.as_ref().filter(|records| records.steps > 0) {
         match records.event(records.step).and_then(|event| event.outcome) {
-            Some(EventOutcome::Hit | EventOutcome::Newest) => of_match,
+            Some(EventOutcome::Hit | EventOutcome::Newest) => of_key(voice, Some(true)),
             Some(EventOutcome::Luck) => Sign::Reserved,
             Some(EventOutcome::Miss | EventOutcome::Stale) => Sign::Mismatch,
             None => Sign::None,

@@ -32,10 +32,10 @@ impl Image {
         );
         let voice = Voice::new(report, words).conditional();
         let caption = SaidCaption::of(&voice);
+        let result = caption.text().plain();
         let value = choice.map(|(control, value)| state::heading(&voice, control, value) + ".");
         let title = (!options.title.is_empty()).then(|| options.title.into());
-        let sentences =
-            title.into_iter().chain(value).chain(caption.chart.map(|chart| chart.label)).chain([caption.line.plain()]);
+        let sentences = title.into_iter().chain(value).chain(caption.chart.map(|chart| chart.label)).chain([result]);
         Ok(Self { svg, alt: sentences.collect::<Vec<_>>().join(" ") })
     }
 }

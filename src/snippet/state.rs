@@ -24,7 +24,7 @@ pub(super) fn heading(voice: &Voice, control: &Control, value: &str) -> String {
 }
 
 pub(super) fn result(voice: &Voice) -> String {
-    SaidCaption::of(voice).line.plain()
+    SaidCaption::of(voice).text().plain()
 }
 
 pub(super) fn html(
@@ -69,8 +69,8 @@ pub(super) fn html(
     format!(
         "<figure>\n{}<figcaption data-sign=\"{}\"><span>{}</span>{}{}</figcaption>\n</figure>\n",
         [heading, names, picture, legend].into_iter().flatten().collect::<String>(),
-        caption.sign,
-        text_html(&caption.line),
+        if caption.your_sign.is_empty() { caption.sign } else { caption.your_sign },
+        text_html(&caption.text()),
         marks.unwrap_or_default(),
         link.unwrap_or_default(),
     )

@@ -73,12 +73,11 @@ test("a result waits for the guess, its explanation does not, and the reader's k
   await expect(guess.getByRole('button', { pressed: true })).toHaveCount(0);
   await guess.getByRole('button', { name: '3' }).click();
   await expect(page.getByText('The same hash, divided by different counts')).toBeVisible();
-  await expect(page.getByText('Will your key match too?')).toBeVisible();
-  await expect(yoursOf(page, 'topics')).toHaveCount(0);
+  await expect(page.locator('#topics .result')).not.toContainText('jakarta');
   await guess.getByRole('button', { name: 'Lock in 3' }).press('Enter');
   await expect(guess.getByRole('status')).toBeFocused();
-  await expect(page.getByText('Will your key match too?')).toBeHidden();
-  await expect(yoursOf(page, 'topics')).toHaveText('Your key jakarta matches: it goes to partition 1 in both topics.');
+  await expect(page.locator('#topics .result')).toHaveText(/^jakarta goes to partition 1 of prices and 1 of/);
+  await expect(page.locator('#topics .result .sign')).toHaveClass([/luck/, /off/]);
   await page.locator('#topics .segments button').first().click();
   await expect(page.locator('#topics .result')).toContainText(/All 10|10 of 10/);
   await expect(guess.getByRole('status')).toHaveText('Chance agrees with 3. Here it is 1.');
@@ -153,10 +152,8 @@ test('a guess with fields takes its answer from the changed figure', async ({ pa
 
 /** For each condition, the two values that it says are equal or not. */
 const COMPARED = {
-  matches: ['a', 'b'],
   sameConsumer: ['consumerA', 'consumerB'],
   moves: ['a', 'resized'],
-  sameSlot: ['slotA', 'slotB'],
 };
 
 for (const [name, key] of [
@@ -234,6 +231,6 @@ test.describe('without JavaScript', () => {
     await expect(page.locator('co-partition figure:visible')).toHaveCount(11);
     await expect(page.getByRole('button')).toHaveCount(0);
     await expect(page.locator('[id$="-answer"]:visible')).toHaveCount(3);
-    await expect(yoursOf(page, 'topics')).toContainText('partitions 3 and 7');
+    await expect(page.locator('#topics figcaption:visible')).toContainText('partition 3 of prices and 7 of');
   });
 });

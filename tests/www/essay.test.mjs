@@ -62,7 +62,7 @@ for (const [name, lang] of [
       const answer = formatted(reportOf(fields ? `${links[id]}&${fields}` : links[id]), path, words);
       assert.ok(options.split('|').includes(answer), id);
       assert.ok(elements(html, 'co-partition').find((figure) => figure.id === id).concealed, id);
-      assert.equal(reveals, `${id}-yours`);
+      assert.equal(reveals, html.includes(`for="${id}" path="yours.`) ? `${id}-yours` : undefined);
     }
   });
 

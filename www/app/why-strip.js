@@ -14,6 +14,8 @@ const OMISSIONS = ['', 'hashes', 'hashes functions', 'hashes functions steps'];
 
 /** Only a key with more characters is shortened; why.css has the same width. */
 const SHORTEST_KEY = 11;
+/** The characters that stay around a hash tag until steps are dropped. */
+const AROUND_TAG = 8;
 
 const arrow = () => el('i', { class: 'arrow', 'aria-hidden': 'true' }, '→');
 
@@ -26,8 +28,24 @@ const joined = (items, words) => items.flatMap((item, index) => (index > 0 ? [an
 /** @param {string} topic */
 const topicNodes = (topic) => (topic ? [badge(topic), el('span', { class: 'hidden' }, ` ${topic} `)] : []);
 
-/** @param {import('../ui/said.js').Text} key */
-const keyNode = (key) => el('span', { class: 'why-key', 'data-long': plain(key).length > SHORTEST_KEY }, ...nodes(key));
+/** A key with a hash tag has three parts, of which the tag shrinks last. @param {import('../ui/said.js').Text} key */
+function keyNode(key) {
+  const [piece] = key;
+  if (typeof piece !== 'object' || !('hashed' in piece) || piece.before === '')
+    return el('span', { class: 'why-key', 'data-long': plain(key).length > SHORTEST_KEY }, ...nodes(key));
+  const [before, after] = [piece.before.slice(0, -1), piece.after.slice(1)].map((text) => el('span', {}, text));
+  const node = el(
+    'bdi',
+    { class: 'key why-tagged' },
+    before,
+    '{',
+    el('span', { class: 'hashed' }, piece.hashed),
+    '}',
+    after,
+  );
+  node.style.setProperty('--least', `${Math.min(plain(key).length, piece.hashed.length + AROUND_TAG)}ch`);
+  return node;
+}
 
 /** The topic's letter leads a branch of its own, and otherwise each end. @param {Why['branches'][number]} branch @param {boolean} isFork @param {Words} words */
 function branchNodes({ keys, function: name, hash, ends }, isFork, words) {

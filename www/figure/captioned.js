@@ -14,6 +14,9 @@ function givens({ report, words }) {
   return words.text('figure.givens', { keys: keys.join(', ') });
 }
 
+/** @param {string} name the sign's, or empty @param {import('../ui/said.js').Text} text */
+const signed = (name, text) => [...(name ? [sign(name)] : []), el('span', {}, ...nodes(text))];
+
 export class Captioned extends FixedHeight {
   #heading = el('p', { class: 'figure-title', part: 'heading' });
   #result = el('p', { class: 'result', part: 'caption' });
@@ -57,7 +60,12 @@ export class Captioned extends FixedHeight {
             }),
           ]
         : [];
-    patch(this.#result, [...(mark ? [sign(mark)] : []), el('span', {}, ...nodes(line)), ...marks, ...link]);
-    this.sentence = plain(line);
+    const yours = concealed ? [] : caption.yours;
+    const lines =
+      yours.length > 0
+        ? [el('span', { class: 'results' }, ...signed(caption.yourSign, yours), ' ', ...signed(mark, line))]
+        : signed(mark, line);
+    patch(this.#result, [...lines, ...marks, ...link]);
+    this.sentence = `${plain(yours)} ${plain(line)}`.trim();
   }
 }

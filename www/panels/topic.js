@@ -38,9 +38,12 @@ function marks(id, { report: { settings, topics, missing }, words }) {
 function producer(id, now) {
   const { report, words, offers } = now;
   const remark = isAssumed(report, `${id}.client`) ? words.text('page.topic.assumed') : '';
-  const client = offers.title(topicById(report, id).client);
-  const text = el('span', {}, client, el('i', {}, remark), ['', ...otherSettings(id, now)].join(' · '));
-  return [text, sign('down')];
+  const { client } = topicById(report, id);
+  // The short name is the partitioner, if one is chosen. The library's name gives way to it.
+  const [title, short] = [offers.title(client), now.labels.value('a.client', client)];
+  const library = title === short ? [] : [el('span', { 'data-library': true }, title.slice(0, -short.length))];
+  const text = el('span', {}, short, el('i', {}, remark), ['', ...otherSettings(id, now)].join(' · '));
+  return [...library, text, sign('down')];
 }
 
 export class Topic {

@@ -55,7 +55,9 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     let room = row_height * (1.0 - ROW_GAP_FRACTION) - title_height;
     let stack = units.total.div_ceil(RECORDS_PER_LAYER).clamp(1, MAX_STACK);
     let pitch_y = (room / f64::from(stack)).floor().max(2.0);
-    let pitch_x = ((width - NUMBER_WIDTH - MARGIN_RIGHT) / f64::from(units.total.div_ceil(stack)))
+    let with_unit = |n: String| if units.may_be_percentages { fill_all(labels.percent(), &[("n", &n)]) } else { n };
+    let unit_width = Font::LARGE.text_width(&with_unit(String::new()));
+    let pitch_x = ((width - NUMBER_WIDTH - MARGIN_RIGHT - unit_width) / f64::from(units.total.div_ceil(stack)))
         .floor()
         .clamp(2.0, MAX_MARK_WIDTH / f64::from(stack));
     let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
@@ -81,7 +83,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         }
         pen.dashed_path(&[(mean_x, marks.y), (mean_x, row.bottom())], MEAN_STROKE, theme.ink, MEAN_DASH);
 
-        let total = partition.records.to_string();
+        let total = with_unit(partition.records.to_string());
         let (x, total_width) = (marks.right() + GAP / 2.0, Font::LARGE.text_width(&total));
         // The count steps over the line of the mean.
         let x = if (x - GAP / 2.0..x + total_width + GAP / 2.0).contains(&mean_x) { mean_x + GAP } else { x };
@@ -107,7 +109,8 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         }
         pen.hits.add_rect(pick, row, Layer::Back, number);
     }
-    let mean = format!("{} {}", labels.fair(), write(units.mean, 0, 1, labels.thousands(), labels.decimal()));
+    let mean =
+        format!("{} {}", labels.fair(), with_unit(write(units.mean, 0, 1, labels.thousands(), labels.decimal())));
     let x = mean_x.max(Font::LABEL.text_width(&mean) / 2.0).min(width - Font::LABEL.text_width(&mean) / 2.0);
     pen.text_centered((x, top + row_height * f64::from(count) + MARGIN_BOTTOM / 2.0), Font::LABEL, theme.ink2, &mean);
 }

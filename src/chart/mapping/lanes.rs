@@ -153,11 +153,26 @@ impl Lanes {
             lanes.header_height = HEADER_HEIGHT;
         }
         // Long keys widen the gutter.
-        let needed_gutter = (lanes.reserved_width() + Font::KEY.width(longest_key)).ceil();
-        let max_gutter =
-            (chart_width * if is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }).floor();
-        lanes.gutter = clamp(needed_gutter, lanes.gutter, max_gutter);
+        lanes.gutter = clamp(lanes.gutter_for(longest_key), lanes.gutter, lanes.max_gutter());
         lanes
+    }
+
+    fn gutter_for(&self, key_columns: usize) -> f64 {
+        (self.reserved_width() + Font::KEY.width(key_columns)).ceil()
+    }
+
+    fn max_gutter(&self) -> f64 {
+        (self.chart_width * if self.is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }).floor()
+    }
+
+    /// Widens the gutters for a row of labels; `false` if they cannot be that wide.
+    pub fn make_room(&mut self, key_columns: usize) -> bool {
+        let needed = self.gutter_for(key_columns).max(self.gutter);
+        let fits = needed <= self.max_gutter().max(self.gutter);
+        if fits {
+            self.gutter = needed;
+        }
+        fits
     }
 
     /// The height that the lanes fill, with their margins.
@@ -262,7 +277,21 @@ impl Lanes {
 
     /// Draws text in a gutter, aligned to the rail.
     pub fn text_at_rail(&self, pen: &mut Pen, side: Side, y: f64, font: Font, color: Rgb, text: &str) {
-        pen.text((self.x(side, self.gutter - PADDING), y), side.select(Anchor::End, Anchor::Start), font, color, text);
+        self.indented_text(pen, side, (0, y), font, color, text);
+    }
+
+    /// The same, after `indent` columns of other labels.
+    pub fn indented_text(
+        &self,
+        pen: &mut Pen,
+        side: Side,
+        (indent, y): (usize, f64),
+        font: Font,
+        color: Rgb,
+        text: &str,
+    ) {
+        let x = self.x(side, self.gutter - PADDING - Font::KEY.width(indent));
+        pen.text((x, y), side.select(Anchor::End, Anchor::Start), font, color, text);
     }
 
     /// Draws text in a gutter, aligned to the outer edge.

@@ -8,7 +8,10 @@
 
 use alloc::{format, string::ToString, vec, vec::Vec};
 
-use self::layout::{Emphasis, Line, MIN_LABEL_PITCH, Overflow, UNLABELLED_PITCH};
+use self::{
+    layout::{Emphasis, Line, MIN_LABEL_PITCH, UNLABELLED_PITCH},
+    overflow::Overflow,
+};
 use super::lanes::Lanes;
 use crate::{
     chart::{
@@ -32,6 +35,7 @@ use crate::{
 mod ghosts;
 mod labels;
 mod layout;
+mod overflow;
 pub(super) mod overlay;
 
 const BASE_STROKE: f64 = 1.25;
@@ -75,8 +79,8 @@ const NARROW_TOOLTIP_KEY_COLUMNS: usize = 24;
 
 /// Draws the lanes, and on them the lines, their end markers, the key labels and the tooltips.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let lanes = Lanes::new(pen, report);
-    let (mut key_lines, overflows) = layout::lay_out(&lanes, report, states);
+    let mut lanes = Lanes::new(pen, report);
+    let (mut key_lines, overflows) = layout::lay_out(&mut lanes, report, states);
     let callouts = Side::BOTH.map(|side| key_lines.iter().filter_map(|line| line.callout_y[side]).collect());
     lanes.draw_around(pen, report, states, &callouts);
     // A ghost marks the partition that a key had in the previous report.
@@ -213,7 +217,7 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
         if line.has_label[side] && line.partitions[side].is_some() {
             let key = key_labels::in_topic(line.key, side);
             let label = key_labels::fit(report, key, lanes.max_key_chars());
-            lanes.text_at_rail(pen, side, line.label_y(side), font, color, &label);
+            lanes.indented_text(pen, side, (line.indent[side], line.label_y(side)), font, color, &label);
         }
         if let (Some(y), Some(partition)) = (line.callout_y[side], line.partitions[side]) {
             lanes.text_at_edge(pen, side, y, Font::STRONG, color, &partition.to_string());
@@ -223,16 +227,16 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
     }
 }
 
-/// `+3` below a lane's key labels, or `4 keys` in place of them.
+/// `+3` after a lane's key labels, or `4 keys` in place of them.
 fn draw_overflow(pen: &mut Pen, lanes: &Lanes, overflow: &Overflow) {
-    let (color, labels) = (pen.theme.ink3, &pen.look.labels);
+    let (color, labels, count) = (pen.theme.ink3, &pen.look.labels, overflow.unnamed.len() as u32);
     let text = if overflow.is_only_row {
-        let [long, short] = number::key_counts(overflow.key_count, labels);
+        let [long, short] = number::key_counts(count, labels);
         if Font::LABEL.words_fit(&long, lanes.label_width()) { long } else { short }
     } else {
-        fill(labels.more(), &number::count(overflow.key_count, labels))
+        fill(labels.more(), &number::count(count, labels))
     };
-    lanes.text_at_rail(pen, overflow.side, overflow.y, Font::LABEL, color, &text);
+    lanes.indented_text(pen, overflow.side, (overflow.indent, overflow.y), Font::LABEL, color, &text);
 }
 
 /// The keyboard order is each partition of topic A followed by its keys, and then each of topic B followed by its stubs.
@@ -273,8 +277,10 @@ fn label_region(lanes: &Lanes, line: &Line, side: Side) -> Shape {
     } else {
         (0, UNLABELLED_PITCH)
     };
-    let width = Font::KEY.width(label_columns) + LABEL_HIT_PADDING;
-    Shape::Rect(lanes.rect_at_rail(side, line.label_y(side) - height / 2.0, width, height))
+    let reach = |columns| Font::KEY.width(columns) + LABEL_HIT_PADDING;
+    let (near, far) = (line.indent[side].checked_sub(1).map_or(0.0, reach), reach(line.indent[side] + label_columns));
+    let rect = lanes.rect_at_rail(side, line.label_y(side) - height / 2.0, far - near, height);
+    Shape::Rect(Rect { x: rect.x - side.inward() * near, ..rect })
 }
 
 /// The lines of the pinned, hovered and focused element, in that order and each once. A partition counts if it highlights only one line.

@@ -16,7 +16,7 @@ use crate::{
     },
     order::OrderBy,
     report::{Pick, Report, redis::RedisKey},
-    text::shorten::{columns, cut},
+    text::{shorten::cut, tagged},
 };
 
 const STEM_STROKE: f64 = 2.0;
@@ -103,11 +103,9 @@ fn draw_card(pen: &mut Pen, row: Rect, x: f64, key: &RedisKey, stems: &[f64]) ->
     card
 }
 
-/// The text before, in and after a key's hashed part, in `available` columns. The longest parts are shortened first.
+/// The text before, in and after a key's hashed part, in `available` columns.
 pub(super) fn fit(key: &RedisKey, available: usize) -> [String; 3] {
-    let parts = [&key.before, &key.hashed, &key.after];
-    let lengths = parts.map(|part| columns(part));
-    let fits = |limit: &usize| lengths.iter().map(|length| length.min(limit)).sum::<usize>() <= available;
-    let limit = (1..=available).rev().find(fits).unwrap_or(1);
-    parts.map(|part| cut(part, limit))
+    let whole = [&*key.before, &key.hashed, &key.after].concat();
+    let parts = tagged::parts(&whole, &[], available).filter(|_| !key.before.is_empty());
+    parts.unwrap_or_else(|| [String::new(), cut(&whole, available), String::new()])
 }

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     chart::{pen::Pen, scene::Font, state::States},
     report::{Report, redis::FamilyRow},
-    text::distinct,
+    text::tagged,
 };
 
 const LINE_HEIGHT: f64 = 15.0;
@@ -31,7 +31,7 @@ fn draw_label(pen: &mut Pen, plot: &Plot, row: &Row, family: &FamilyRow, report:
             let name = name.filter(|_| row.rect.height >= 2.0 * LINE_HEIGHT);
             let offset = if name.is_some() { LINE_HEIGHT / 2.0 } else { 0.0 };
             let templates = report.charted_families().iter().map(|family| &*family.template);
-            let template = distinct::shorten(&family.template, templates, plot.axis.label_columns());
+            let template = tagged::shorten(&family.template, templates, plot.axis.label_columns());
             pen.text_left((LABEL_X, y - offset), Font::KEY, pen.theme.ink2, &template);
             groups::draw_name(pen, y + offset, &name.unwrap_or_default());
         }

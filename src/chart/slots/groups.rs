@@ -29,7 +29,7 @@ use crate::{
         panel::redis::hot_slot,
         redis::{GroupMember, HotTag, KeyGroup},
     },
-    text::{distinct, labels::fill, shorten::cut},
+    text::{labels::fill, shorten::cut, tagged},
 };
 
 const SQUARE_SIZE: f64 = 9.0;
@@ -91,7 +91,7 @@ impl Sign {
 pub(super) fn name(axis: &Axis, group: &KeyGroup, report: &Report) -> String {
     let is_tagged = group.slot.is_some() && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on);
     let names = report.charted_groups().into_iter().map(|group| &*group.name);
-    let name = distinct::shorten(&group.name, names, axis.label_columns().saturating_sub("{}".len()));
+    let name = tagged::shorten(&group.name, names, axis.label_columns().saturating_sub("{}".len()));
     if is_tagged { format!("{{{name}}}") } else { name }
 }
 
@@ -283,7 +283,7 @@ fn draw_disc(pen: &mut Pen, axis: &Axis, row: Rect, slot: u16, keys: u32) -> Rec
 
 /// Labels `members`, which are in slot order. A label shifts to make room, and is skipped if it would then be off its square.
 fn draw_member_labels(pen: &mut Pen, axis: &Axis, members: &[&GroupMember], y: f64) {
-    let shorten = |label| distinct::shorten(label, members.iter().map(|member| &*member.label), MAX_LABEL_COLUMNS);
+    let shorten = |label| tagged::shorten(label, members.iter().map(|member| &*member.label), MAX_LABEL_COLUMNS);
     let labels: Vec<_> = members.iter().map(|member| (axis.x(member.slot), shorten(&member.label))).collect();
     let mut space = Space::new(Rect::new(axis.left, 0.0, axis.right - axis.left, pen.look.height));
     for (index, (x, text)) in labels.iter().enumerate().filter(|(_, label)| !label.1.is_empty()) {

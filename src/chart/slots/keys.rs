@@ -66,7 +66,7 @@ pub(super) fn draw_rows(pen: &mut Pen, plot: &Plot, report: &Report, states: &St
             (LABEL_X, rect.center_y()),
             font,
             color,
-            &key_labels::fit(report, &row.key, plot.axis.label_columns()),
+            &key_labels::fit_redis(report, &row.key, plot.axis.label_columns()),
         );
         if let [key] = &row.keys[..] {
             pen.text_right((rect.right() - SLOT_NUMBER_PADDING, rect.center_y()), font, color, &key.slot.to_string());

@@ -19,6 +19,16 @@ pub(super) fn sentence(voice: &Voice) -> Option<Text> {
     }
 }
 
+/// Whether its partitions match, or its Redis keys share a slot; `None` if the panel compares neither.
+pub(super) fn is_together(voice: &Voice) -> Option<bool> {
+    let yours = voice.report.yours.as_deref()?;
+    match voice.panel {
+        Panel::Mapping | Panel::Alignment => yours.matches,
+        Panel::Redis => yours.same_slot,
+        _ => None,
+    }
+}
+
 fn partitions(voice: &Voice, yours: &YourKey) -> Text {
     let (settings, key) = (&voice.report.settings, voice.words.short_key(Some(&yours.key)));
     let (Some(a), Some(b)) = (yours.a, yours.b) else {

@@ -317,3 +317,31 @@ fn the_named_keys_match_about_as_often_as_all_keys() {
         assert!((matches - expected).abs() <= 4.0, "{case}: {matches} of {} labels, not {expected}", named.len());
     });
 }
+
+#[test]
+fn up_to_twenty_keys_one_that_is_alone_in_its_partition_is_named() {
+    let mut random = SplitMix64::new(2);
+    for kind in [Kind::Short, Kind::Uuid, Kind::SharedPrefix].into_iter().cycle().take(150) {
+        let (table, [a, b]) = (table(kind, 2 + random.below(19), &mut random), [(); 2].map(|()| 1 + random.below(12)));
+        let (scenario, issues) = link::read_with(&format!("v1:a={a}&b={b}"), Some((table, Vec::new())), None);
+        let report = report_listing(&scenario, issues, LISTED);
+        let rows = &report.keys.rows;
+        for (width, height) in SIZES {
+            let look = Look { height, ..Told("").look(Chart::Mapping, width) };
+            let case = format!("{} {kind:?} keys, {a} vs {b}, {width} px", rows.len());
+            check(Chart::Mapping, &report, &look).unwrap_or_else(|problem| panic!("{case}: {problem}"));
+            assert_labels_differ(Chart::Mapping, &report, &look, &case);
+            assert_labels_are_at_their_marks(Chart::Mapping, &report, &look, &case);
+            let (drawn, _) = record(Chart::Mapping, &report, &look);
+            for (row, side) in rows.iter().flat_map(|row| [(row, 0), (row, 1)]) {
+                let is_alone =
+                    rows.iter().filter(|other| [other.a, other.b][side] == [row.a, row.b][side]).count() == 1;
+                let names_it = |mark: &Drawn| {
+                    let Drawn::Text { area, text, is_key: true, .. } = mark else { return false };
+                    usize::from(area[0] > width / 2.0) == side && could_be(text, row.key.as_deref().unwrap())
+                };
+                assert!(!is_alone || drawn.iter().any(names_it), "{case}: {:?}", row.key);
+            }
+        }
+    }
+}

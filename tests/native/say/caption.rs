@@ -19,6 +19,8 @@ fn the_line_gives_the_result_of_each_state() {
         ("origin=own&a=12&b=12&join=keyed&rows=c-1;c-3", "RangeAssignor"),
         ("panel=load&a.salt=4&yours=maple", "Without the salt, "),
         ("rows=1;2&b.format=long&yours=maple", "does not fit the key format of"),
+        ("yours=jakarta", "of notifications. 1 of 10 keys"),
+        ("panel=load&yours=BBCA", "Typing it adds no traffic. "),
         ("rows=BBCA", "partition 0"),
         ("origin=own&topics=1&a=12&rows=user-42&assumed=a.client", "This assumes the Java client"),
         ("panel=trace&topics=1&a=3&yours=jakarta", "partition 1 of 3. The hashes differ in 22 of 32 bits."),

@@ -45,7 +45,7 @@ pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line], states: &State
     if !previous.mapping.has_few_keys || previous.is_single() {
         return Vec::new();
     }
-    let (old_lines, _) = lay_out(&Lanes::new(pen, previous), previous, states);
+    let (old_lines, _) = lay_out(&mut Lanes::new(pen, previous), previous, states);
     // Quadratic ease-out.
     let remaining = (1.0 - progress) * (1.0 - progress);
     let mut ghosts = Vec::new();

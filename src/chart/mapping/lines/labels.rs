@@ -22,6 +22,8 @@ const CALLOUT_PITCH: f64 = 15.0;
 const MAX_FILL: f64 = 0.6;
 /// This many keys get a callout even if that fills the rail.
 const FEW_KEYS: usize = 10;
+/// Up to this many keys, the chart names as many as fit.
+pub(super) const MAX_NAMED_KEYS: usize = 20;
 /// Only the newest typed keys are named between the rails, since their pills cover lines.
 const MAX_PILLS: usize = 6;
 const PILL_GAP: f64 = 6.0;
@@ -70,16 +72,28 @@ fn choose(key_lines: &[Line], side: Side, room: usize) -> Vec<usize> {
     named
 }
 
-/// Puts a pill on the line of each typed key that has no label at either rail.
+/// Puts a pill at each unlabelled end of the newest typed key, and on the line of each other one that has no label at either rail.
 pub(super) fn name_typed_keys(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Line]) {
     let [left, right] = Side::BOTH.map(|side| lanes.rail_x(side) + side.inward() * PILL_GAP);
     let mut space = Space::new(Rect::new(left, 0.0, right - left, lanes.height()));
     let is_named =
         |line: &Line| Side::BOTH.into_iter().any(|side| line.has_label[side] && line.partitions[side].is_some());
     let typed = report.typed.iter().take(MAX_PILLS).filter_map(|id| key_lines.iter().find(|line| line.key.id == *id));
-    for line in typed.filter(|line| !lanes.is_small && !is_named(line)) {
-        let pill =
-            MarkedKey { report, key: line.key, role: Role::Typed }.pill(Side::A, (right - left) / 2.0 - PILL_GAP);
+    let pill = |line: &Line, side| {
+        MarkedKey { report, key: line.key, role: Role::Typed }.pill(side, (right - left) / 2.0 - PILL_GAP / 2.0)
+    };
+    let mut typed = typed.filter(|_| !lanes.is_small);
+    if let Some(line) = typed.next() {
+        for side in Side::BOTH.into_iter().filter(|&side| !line.has_label[side] && line.partitions[side].is_some()) {
+            let pill = pill(line, side);
+            let x = side.select(left, right) + side.inward() * pill.width() / 2.0;
+            let y = line.y[side].min(lanes.height() - PILL_HEIGHT / 2.0).max(PILL_HEIGHT / 2.0);
+            space.claim([Rect::centered((x, y), pill.width() - 1.0, PILL_HEIGHT)]);
+            pill.draw(pen, (x, y));
+        }
+    }
+    for line in typed.filter(|line| !is_named(line)) {
+        let pill = pill(line, Side::A);
         let [from, to] = line.ends(lanes);
         let points = curve(from, to);
         // A crowded line has further pills above and below it.

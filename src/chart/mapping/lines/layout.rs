@@ -7,7 +7,10 @@
 
 use alloc::{collections::BTreeSet, vec::Vec};
 
-use super::labels::{self, Quota};
+use super::{
+    labels::{self, Quota},
+    overflow::Overflow,
+};
 use crate::{
     chart::{
         geometry::Point,
@@ -42,6 +45,8 @@ pub(super) struct Line<'a> {
     pub y: [f64; 2],
     /// Whether there is room to write the key next to this end of the line.
     pub has_label: [bool; 2],
+    /// The columns of other labels between its own and the rail.
+    pub indent: [usize; 2],
     /// In lanes that are too thin for text, where the label is. It then includes the partition number.
     pub callout_y: [Option<f64>; 2],
     pub state: State,
@@ -71,6 +76,7 @@ impl<'a> Line<'a> {
             partitions: [key.a, key.b],
             y: [0.0; 2],
             has_label: [true; 2],
+            indent: [0; 2],
             callout_y: [None; 2],
             state: states.key(key.id),
             emphasis,
@@ -116,17 +122,8 @@ impl<'a> Line<'a> {
     }
 }
 
-/// The last row of a full lane, which shows a number of keys instead of a label.
-pub(super) struct Overflow {
-    pub side: Side,
-    pub y: f64,
-    pub key_count: u32,
-    /// Whether none of the lane's keys has a label.
-    pub is_only_row: bool,
-}
-
-/// Returns a line for each key that has a partition in either topic, heaviest first, and the overflow rows.
-pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) -> (Vec<Line<'a>>, Vec<Overflow>) {
+/// Returns a line for each key that has a partition in either topic, heaviest first, and the overflow rows. These can widen the gutters.
+pub(super) fn lay_out<'a>(lanes: &mut Lanes, report: &'a Report, states: &States) -> (Vec<Line<'a>>, Vec<Overflow>) {
     // Typed keys are first, so that they have a label in a full lane.
     let keys = report.keys.rows.iter().filter(|key| key.a.is_some() || key.b.is_some());
     let mut key_lines: Vec<_> = keys.map(|key| Line::new(key, states)).collect();
@@ -137,6 +134,13 @@ pub(super) fn lay_out<'a>(lanes: &Lanes, report: &'a Report, states: &States) ->
     for lane in used_lanes {
         lay_out_lane(lanes, lane, &mut key_lines, &mut overflows, &mut quota);
     }
+    // Among many keys, more names would be noise, and would misrepresent the share of matches.
+    if key_lines.len() <= labels::MAX_NAMED_KEYS {
+        for overflow in &mut overflows {
+            overflow.name_keys(lanes, report, &mut key_lines);
+        }
+    }
+    overflows.retain(|overflow| !overflow.unnamed.is_empty());
     for side in Side::BOTH {
         for index in 0..key_lines.len() {
             if let Some(owner) = shared_end(&key_lines, index, side) {
@@ -207,8 +211,7 @@ fn lay_out_lane(lanes: &Lanes, lane: u32, key_lines: &mut [Line], overflows: &mu
             (key_lines[index].y[side], key_lines[index].has_label[side]) = (snap_to_unit(row_y(last_row)), false);
         }
         if has_overflow && has_room_for_text {
-            let key_count = unnamed.len() as u32;
-            overflows.push(Overflow { side, y: row_y(last_row), key_count, is_only_row: named.is_empty() });
+            overflows.push(Overflow { side, y: row_y(last_row), unnamed, indent: 0, is_only_row: named.is_empty() });
         }
     }
 }

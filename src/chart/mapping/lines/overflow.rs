@@ -1,0 +1,47 @@
+//! Names the keys of a full lane's last row side by side, as far as the gutter can grow. Widths are in columns of the key font.
+
+use alloc::{string::ToString, vec::Vec};
+
+use super::layout::Line;
+use crate::{
+    chart::{key_labels, mapping::lanes::Lanes, side::Side},
+    order::OrderBy,
+    report::Report,
+    text::shorten::columns,
+};
+
+/// The last row of a full lane, which ends in the number of keys that it cannot name.
+pub(super) struct Overflow {
+    pub side: Side,
+    pub y: f64,
+    /// The indices of its lines that have no label.
+    pub unnamed: Vec<usize>,
+    /// The width of its labels.
+    pub indent: usize,
+    /// Whether none of the lane's keys has a label.
+    pub is_only_row: bool,
+}
+
+impl Overflow {
+    /// Labels the newest typed key and then the heaviest, each in full. A key that has the row to itself may be shortened.
+    pub fn name_keys(&mut self, lanes: &mut Lanes, report: &Report, key_lines: &mut [Line]) {
+        self.unnamed.order_by_key(|&index| (Some(&key_lines[index].key.id) != report.typed.first(), index));
+        let label =
+            |index: usize| key_labels::fit(report, key_labels::in_topic(key_lines[index].key, self.side), usize::MAX);
+        // Each with a space.
+        let widths: Vec<_> = self.unnamed.iter().map(|&index| columns(&label(index)) + 1).collect();
+        let row_width = |named: usize| {
+            let (labels, rest) = (widths[..named].iter().sum::<usize>(), widths.len() - named);
+            if rest == 0 { labels - 1 } else { labels + "+".len() + rest.to_string().len() }
+        };
+        let named = match widths.len() {
+            1 => 1,
+            count => (1..=count).rev().find(|named| lanes.make_room(row_width(*named))).unwrap_or(0),
+        };
+        for (index, width) in self.unnamed.drain(..named).zip(widths) {
+            (key_lines[index].has_label[self.side], key_lines[index].indent[self.side]) = (true, self.indent);
+            self.indent += width;
+        }
+        self.is_only_row &= named == 0;
+    }
+}

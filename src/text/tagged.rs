@@ -1,0 +1,73 @@
+//! Shortens a Redis key around its hash tag, since the tag alone decides the slot.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{
+    distinct,
+    shorten::{columns, cut},
+};
+
+/// The text before the braces, the tag, and the text after them.
+fn split(key: &str) -> Option<[&str; 3]> {
+    let (before, rest) = key.split_once('{')?;
+    let (tag, after) = rest.split_once('}')?;
+    (!tag.is_empty()).then_some([before, tag, after])
+}
+
+/// A key in `max_columns`, as the text up to its tag, the tag, and the rest. `None` without a tag, or without room for the braces.
+///
+/// The tag is shortened last. Before that, room goes to the side that tells the key from `others` with the same tag.
+pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[String; 3]> {
+    let own @ [before, tag, after] = split(key)?;
+    let others: Vec<_> = others.iter().filter_map(|other| split(other)).collect();
+    let [min_before, min_after] = [before, after].map(|side| columns(side).min(1));
+    let available = max_columns.checked_sub("{}".len()).filter(|available| *available > min_before + min_after)?;
+    let tag_room = columns(tag).min(available - min_before - min_after);
+    let spare = available - tag_room;
+    let differs = |part: usize| others.iter().any(|other| other[1] == tag && other[part] != own[part]);
+    let wanted_after = match (differs(0), differs(2)) {
+        (true, false) => min_after,
+        (false, true) => spare - min_before,
+        _ => (spare / 2).max(min_after),
+    };
+    let after_room = wanted_after.max(spare.saturating_sub(columns(before))).min(columns(after));
+    let fit = |part: usize, room: usize| {
+        let label = distinct::shorten(own[part], others.iter().map(|other| other[part]), room);
+        cut(&label, room)
+    };
+    Some([format!("{}{{", fit(0, spare - after_room)), fit(1, tag_room), format!("}}{}", fit(2, after_room))])
+}
+
+/// Like [`distinct::shorten`], for a key that may have a tag.
+#[cfg(feature = "chart")]
+pub(crate) fn shorten<'a>(key: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> String {
+    let others: Vec<_> = others.into_iter().collect();
+    parts(key, &others, max_columns).map_or_else(|| distinct::shorten(key, others, max_columns), |parts| parts.concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{columns, parts};
+
+    #[test]
+    fn a_key_keeps_its_braces_at_any_width_and_its_tag_while_that_fits() {
+        let keys = [
+            "app:session:{u17}:cart",
+            "app:session:{u17}:name",
+            "{u17}:設定:preferences",
+            "very-long-prefix:{u17}",
+            "{u17}",
+        ];
+        for key in keys {
+            for (others, width) in
+                [&keys[..], &keys[..2], &[]].into_iter().flat_map(|others| (5..30).map(move |width| (others, width)))
+            {
+                let label = parts(key, others, width).unwrap().concat();
+                assert!(columns(&label) <= width && label.contains('{') && label.contains('}'), "{label} in {width}");
+                assert!(width < 7 || label.contains("{u17}"), "{label} in {width}");
+                assert_eq!(label == key, columns(key) <= width, "{label} in {width}");
+            }
+        }
+        assert_eq!(parts(keys[0], &keys[..2], 11).unwrap().concat(), "…{u17}:cart");
+    }
+}
