@@ -88,6 +88,12 @@ for (const { name, title, steps } of coursesOf(await json('lessons'), await json
   await write(about, card({ view: null, words, said: { charts: [] }, question: title, answer: text }));
 }
 
+/** The lesson that a room opens by typing `join` after the site's address. */
+const JOINED = 'partitions';
+const room = xml(`../#v1:lesson=${JOINED}&view=room`);
+await mkdir(join(site, 'join'), { recursive: true });
+await writeFile(join(site, 'join/index.html'), `<!doctype html><html lang="en"><meta charset="utf-8"><title>${NAME}</title><link rel="icon" href="../logo.svg"><meta http-equiv="refresh" content="0; url=${room}"><a href="${room}">${NAME}</a></html>\n`);
+
 for (const { id, link } of choices().presets) {
   const session = new Session();
   const view = session.evaluate(link, ROWS);
@@ -103,7 +109,7 @@ for (const { id, link } of choices().presets) {
   const index = join(site, 'index.html');
   // By this the full page knows that there are such pages, and copies their addresses.
   const pages = address && meta('name', { 'copartition-pages': address });
-  await writeFile(index, (await readFile(index, 'utf8')).replace('  <meta name="color-scheme"', (next) => cardTags(preset) + pages + next));
+  await writeFile(index, (await readFile(index, 'utf8')).replace('  <meta name="color-scheme"', (next) => cardTags(preset) + pages + meta('name', { 'copartition-join': JOINED }) + next));
 }
 
 // Link previews need the absolute URL of the essay's title card.

@@ -1,11 +1,12 @@
 // The options and output of `cargo xtask workshop`. With `--check`, it only validates them.
 
-import { networkInterfaces } from 'node:os';
+import { networkInterfaces, release } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
 import { isLocal } from '../../www/share/address.js';
-import { hostsOf, readLesson, serve } from './server.mjs';
+import { hostsOf } from './hosts.mjs';
+import { readLesson, serve } from './server.mjs';
 
 /** @param {string} path */
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -32,10 +33,16 @@ async function main() {
     host,
     port: Number(port),
   });
-  const address = `http://${first}:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
+  const address = `http://${first.address}:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
   console.log(`Presenter: ${address}#v1:lesson=${lesson.name}&view=present`);
   console.log(`Room:      ${address}join`);
-  if (others.length > 0) console.log(`If phones cannot reach it, try --host with: ${others.join(', ')}`);
+  if (first.adapter) console.log(`Adapter:   ${first.adapter}`);
+  const named = others.map(({ address, adapter }) => `${address} (${adapter})`);
+  if (others.length > 0) console.log(`If phones cannot reach it, try --host with: ${named.join(', ')}`);
+  if (/wsl2/i.test(release()))
+    console.log(
+      'Under WSL 2, phones need networkingMode=mirrored in .wslconfig, and the port open in the Hyper-V firewall.',
+    );
   if (isLocal(address)) console.log('Only this computer can open these addresses. Omit --host for a room.');
   console.log(
     'Anyone on the network who can reach this server can read the lesson, with its keys and speaker notes. Ctrl+C stops it.',

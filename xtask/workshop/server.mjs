@@ -1,6 +1,7 @@
 // Serves a copy of the site with one lesson, compressed, and `/join`, which redirects to that lesson.
 
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
@@ -39,7 +40,9 @@ async function prepare(site, folder, { name, text }) {
   const html = await readFile(index, 'utf8');
   await writeFile(
     index,
-    html.replace(/<meta name="copartition-address"[^>]*>/, `<meta name="copartition-join" content="${name}">`),
+    html
+      .replace(/<meta name="copartition-join"[^>]*>/, '')
+      .replace(/<meta name="copartition-address"[^>]*>/, `<meta name="copartition-join" content="${name}">`),
   );
   const files = (await readdir(folder, { recursive: true })).filter((file) => COMPRESSIBLE.test(file));
   const compress = async (/** @type {string} */ file) =>
@@ -47,29 +50,21 @@ async function prepare(site, folder, { name, text }) {
   await Promise.all(files.map((file) => compress(join(folder, file))));
 }
 
-/** @param {{site: string, folder: string, lesson: Lesson, host: string, port: number}} options `folder` is replaced by the copy */
+/** @param {{site: string, folder: string, lesson: Lesson, host: string, port: number}} options the copy is in a subfolder of `folder`, one for each port */
 export async function serve({ site, folder, lesson, host, port }) {
   // If another workshop has the port, its copy must stay.
   const server = createServer().listen(port, host);
   await once(server, 'listening');
-  const ready = prepare(site, folder, lesson).then(() => sirv(folder, { gzip: true, etag: true, maxAge: 0 }));
+  const copy = join(folder, String(/** @type {import('node:net').AddressInfo} */ (server.address()).port));
+  const ready = prepare(site, copy, lesson).then(() => sirv(copy, { gzip: true, etag: true, maxAge: 0 }));
   server.on('request', async (request, response) => {
-    const isJoin = /^\/join\/?(\?|$)/i.test(request.url ?? '');
-    if (isJoin) response.writeHead(302, { location: `/#v1:lesson=${lesson.name}&view=room` }).end();
+    const [path] = (request.url ?? '').split('?');
+    if (/^\/join\/?$/i.test(path)) response.writeHead(302, { location: `/#v1:lesson=${lesson.name}&view=room` }).end();
+    // The relative addresses in a folder's page need the slash.
+    else if (/^\/[\w-]+$/.test(path) && existsSync(join(site, path, 'index.html')))
+      response.writeHead(302, { location: `${path}/` }).end();
     else (await ready)(request, response);
   });
   await ready;
   return server;
-}
-
-/** The hosts under which a server on `host` is reached, the likeliest first. @param {string} host @param {ReturnType<typeof import('node:os').networkInterfaces>} interfaces */
-export function hostsOf(host, interfaces) {
-  if (!['0.0.0.0', '::'].includes(host)) return [host.includes(':') ? `[${host}]` : host];
-  const isVirtual = (/** @type {string} */ name) =>
-    Number(/^(docker|br-|bridge|veth|virbr|vmnet|vbox|u?tun|tap|wg|tailscale)/i.test(name));
-  return Object.entries(interfaces)
-    .sort(([one], [other]) => isVirtual(one) - isVirtual(other))
-    .flatMap(([, addresses = []]) => addresses)
-    .filter(({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'))
-    .map(({ address }) => address);
 }
