@@ -1,12 +1,13 @@
 // The server of `cargo xtask workshop`, on loopback. Chromium maps a name to it, so that the page is on plain HTTP as in a room.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 
 import jsQR from 'jsqr';
 
 import config from '../../playwright.config.mjs';
-import { hostsOf, readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { hostsOf } from '../../xtask/workshop/hosts.mjs';
+import { readLesson, serve } from '../../xtask/workshop/server.mjs';
 import { axe, expect, settled, test as base } from './support.mjs';
 
 const SITE = process.env.SITE ?? 'www';
@@ -108,7 +109,8 @@ test('thirty phones get a lesson file and the engine at once, and nothing outsid
   page,
   workshop,
 }, info) => {
-  const file = info.outputPath('talk.json');
+  const file = info.outputPath('site/talk.json');
+  mkdirSync(info.outputPath('site'));
   const lesson = JSON.stringify({ steps: [{ link: 'v1:', question: 'Ours?', lead: 'long '.repeat(90) }] });
   writeFileSync(file, lesson);
   const port = await workshop(file);
@@ -122,7 +124,7 @@ test('thirty phones get a lesson file and the engine at once, and nothing outsid
         ]);
       get({ host: '127.0.0.1', port, path, headers: { 'accept-encoding': 'gzip' } }, onResponse).on('error', reject);
     });
-  const engine = [200, 'gzip', readFileSync(info.outputPath('site/pkg/copartition_bg.wasm.gz')).length];
+  const engine = [200, 'gzip', readFileSync(info.outputPath(`site/${port}/pkg/copartition_bg.wasm.gz`)).length];
   expect(await Promise.all(Array.from({ length: 30 }, () => request('/pkg/copartition_bg.wasm')))).toEqual(
     Array(30).fill(engine),
   );
@@ -132,12 +134,19 @@ test('thirty phones get a lesson file and the engine at once, and nothing outsid
   await expect(readLesson('package.json')).rejects.toThrow('not a valid lesson');
 
   const origin = `http://laptop.test:${port}`;
+  await page.goto(`${origin}/essay`);
+  await expect(page).toHaveURL(`${origin}/essay/`);
   await page.goto(`${origin}/join`);
   await expect(page.locator('.ask h2')).toHaveText('Ours?');
   await page.goto(`${origin}/#v1:lesson=own&view=present&lesson.text=${encodeURIComponent(lesson)}`);
   await expect(page.locator('.join-slide')).toContainText('too long for a QR code');
   await page.goto(`${origin}/?from=slides#v1:lesson=sizing&view=present`);
   expect(await scan(page)).toBe(`${origin}/#v1:lesson=sizing&view=room`);
+  await page.getByRole('combobox', { name: 'Go to a step' }).selectOption('2');
+  await settled(page);
+  await page.keyboard.press('q');
+  await expect(page.locator('.join-slide')).toContainText('choose step 2');
+  expect(await scan(page)).toBe(`${origin}/#v1:lesson=sizing&lesson.step=2&view=room`);
 });
 
 test('on loopback the join slide says what to do, and a jump shows the introduction that it needs', async ({
@@ -167,6 +176,16 @@ test("the room's address is that of a physical interface", () => {
     en5: on('169.254.3.4'),
     wlan0: on('192.168.1.7'),
   };
-  expect(hostsOf('0.0.0.0', interfaces)).toEqual(['192.168.1.7', '172.17.0.1']);
-  expect(hostsOf('::1', interfaces)).toEqual(['[::1]']);
+  const addresses = (...given) => hostsOf(...given).map(({ address }) => address);
+  expect(addresses('0.0.0.0', interfaces)).toEqual(['192.168.1.7', '172.17.0.1']);
+  expect(addresses('::1', interfaces)).toEqual(['[::1]']);
+  const virtual = {
+    'VMware Network Adapter VMnet8': on('192.168.80.1'),
+    'VirtualBox Host-Only Network': on('192.168.99.1'),
+    'Ethernet 2': on('192.168.56.1'),
+    'vEthernet (WSL)': on('172.20.0.1'),
+  };
+  const wired = { ...virtual, Ethernet: on('10.0.0.5') };
+  expect(addresses('0.0.0.0', wired)[0]).toBe('10.0.0.5');
+  expect(hostsOf('0.0.0.0', { ...wired, 'Wi-Fi': on('10.1.0.9') })[0].adapter).toBe('Wi-Fi');
 });

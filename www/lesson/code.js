@@ -6,7 +6,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 /** Light modules around the code, as readers need them. */
 const MARGIN = 4;
 /** From so many characters on a code is too fine to be read across a room. */
-const MOST = 420;
+export const MAX_CODE_LENGTH = 420;
 
 /** @param {string} name */
 export const metaContent = (name) => document.querySelector(`meta[name="copartition-${name}"]`)?.getAttribute('content')?.trim() ?? '';
@@ -25,7 +25,7 @@ export function publicAddress(isPage) {
  * @param {string} label
  */
 export function codeOf(engine, text, label) {
-  if (!engine || text.length > MOST) return null;
+  if (!engine || text.length > MAX_CODE_LENGTH) return null;
   const modules = engine.qrCode(text);
   const width = Math.sqrt(modules.length);
   if (width === 0) return null;

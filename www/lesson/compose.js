@@ -3,10 +3,12 @@
 import { save } from '../share/files.js';
 import { copyInto } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
-import { OWN, flaws } from './course.js';
+import { MAX_CODE_LENGTH, publicAddress } from './code.js';
+import { OWN, Unreadable, flaws, written } from './course.js';
 import { parseDraft, restoreDraft, saveDraft } from './draft.js';
 import { FormField, action } from './form-field.js';
-import { START } from './place.js';
+import { START, linkOf } from './place.js';
+import { marked } from './prose.js';
 import { StepEditor } from './step-editor.js';
 import { stepFor } from './values.js';
 
@@ -34,12 +36,13 @@ export class Composer {
   });
   #steps = el('div', { class: 'steps-list' });
   #nextHint = el('p', { class: 'explanation' });
+  #codeHint = el('p', { class: 'explanation' });
   #issue = el('p', { class: 'issue', role: 'alert' });
   #file = el('input', { type: 'file', accept: '.json,application/json', hidden: true });
   #buttons = {
     add: action(() => this.#add(this.#draft.steps.at(-1)?.link ?? 'v1:')),
     other: action(() => this.#leave()),
-    start: action(() => this.#isValid() && this.#play(this.#text), '', true),
+    start: action(() => this.#isValid() && this.#lesson.go({ lesson: OWN, own: this.#text, ...START }), '', true),
     copy: action((button) => this.#isValid() && this.#copy(button)),
     save: action(() => this.#isValid() && this.#download()),
     open: action(() => this.#file.click()),
@@ -55,8 +58,7 @@ export class Composer {
     file.addEventListener('change', async () => {
       const text = await file.files?.[0]?.text();
       file.value = '';
-      // The player reports what is wrong with a file.
-      if (text !== undefined) this.#play(text);
+      if (text !== undefined) this.#open(text);
     });
     const { add, other, start, copy, save, open, discard } = this.#buttons;
     this.element = el('section', { class: 'compose' }, this.#heading, this.#hint, this.#title.element, this.#steps);
@@ -65,6 +67,7 @@ export class Composer {
       this.#nextHint,
       this.#issue,
       el('div', { class: 'ways' }, start, copy, save, open, file, discard),
+      this.#codeHint,
     );
   }
 
@@ -95,11 +98,12 @@ export class Composer {
         .join(' ');
     const old = this.#editors;
     this.#editors = new Map(this.#draft.steps.map((step) => [step, old.get(step) ?? this.#editorOf(step)]));
-    // Moving an element would restart its chart, so editors are only appended and removed.
+    // Moving an element would restart its chart, so an editor that is in its place stays.
     for (const [step, { element }] of old) if (!this.#editors.has(step)) element.remove();
     for (const [index, editor] of [...this.#editors.values()].entries()) {
-      editor.update(index + 1, (field) => issueAt(`${index + 1}.${field}`));
-      if (!editor.element.parentNode) this.#steps.append(editor.element);
+      editor.update(index + 1, this.#editors.size, (field) => issueAt(`${index + 1}.${field}`));
+      const there = this.#steps.children.item(index);
+      if (there !== editor.element) this.#steps.insertBefore(editor.element, there);
     }
     for (const [id, button] of Object.entries(this.#buttons)) setText(button, say(id));
     this.#title.update(say('title'), this.#draft.title, issueAt('title'));
@@ -107,6 +111,29 @@ export class Composer {
     setText(this.#hint, say(this.#isSaved ? 'autosave' : 'hint'));
     setText(this.#nextHint, say('otherHint'));
     setText(this.#issue, issueAt('steps'));
+    const room = linkOf({ ...START, lesson: OWN, own: this.#text, inRoom: true, presents: false }, 'v1:', '');
+    this.#codeHint.hidden = `${publicAddress(true) ?? location.origin}#${room}`.length <= MAX_CODE_LENGTH;
+    this.#codeHint.replaceChildren(...marked(words.text('lesson.join.long')));
+  }
+
+  /** Makes a file the draft. @param {string} text */
+  #open(text) {
+    const { words, evaluate } = this.#tools;
+    try {
+      written(text, OWN);
+    } catch (error) {
+      if (!(error instanceof Unreadable)) throw error;
+      const issues = error.all.map(
+        ({ where, code, given }) => `${where}: ${words.text(`lesson.bad.${code}`, { given })}`,
+      );
+      return setText(this.#issue, issues.join(' '));
+    }
+    const [opened, untouched] = [parseDraft(text), { title: '', steps: [stepFor(evaluate('v1:'), words)] }];
+    const losesDraft = [opened, untouched].every((draft) => JSON.stringify(draft) !== this.#text);
+    if (losesDraft && !confirm(words.text('lesson.make.confirmReplace'))) return;
+    this.#draft = opened;
+    this.#edited(true);
+    this.#heading.focus();
   }
 
   /** @param {Draft} step */
@@ -116,8 +143,15 @@ export class Composer {
       this.#edited(true);
       this.#buttons.add.focus();
     };
+    const move = (/** @type {number} */ by) => {
+      const { steps } = this.#draft;
+      const from = steps.indexOf(step);
+      steps.splice(from + by, 0, ...steps.splice(from, 1));
+      this.#render();
+      this.#edited(true);
+    };
     const edited = (/** @type {boolean} */ isFinal) => this.#edited(isFinal);
-    return new StepEditor(step, this.#newChart(), () => this.#tools, edited, remove);
+    return new StepEditor(step, this.#newChart(), () => this.#tools, edited, { remove, move });
   }
 
   get #text() {
@@ -157,11 +191,6 @@ export class Composer {
     const invalid = /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid]'));
     invalid?.focus();
     return invalid === null && flaws(this.#draft).length === 0;
-  }
-
-  /** @param {string} own */
-  #play(own) {
-    this.#lesson.go({ lesson: OWN, own, ...START });
   }
 
   /** @param {HTMLButtonElement} button */

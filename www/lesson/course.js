@@ -86,8 +86,8 @@ export function coursesOf(all, said) {
     return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, unmet, why, hint, caution, settings, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, why, hint, caution, names: settings ?? said.puzzles.settings } };
+    const { goals: says, unmet, goalsWith, why, hint, caution, settings, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, goalsWith, why, hint, caution, names: settings ?? said.puzzles.settings } };
   });
   return new Map([
     ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], steps: steps.map((/** @type {string} */ id, /** @type {number} */ at) => step(id, at === 0 ? all.openings[name] : undefined)) }])),
@@ -96,7 +96,7 @@ export function coursesOf(all, said) {
 }
 
 /** A string, or the `text` of an object; empty for any other value. @param {any} given @returns {string} */
-const textIn = (given) => [given, given?.text].find((text) => typeof text === 'string') ?? '';
+export const textIn = (given) => [given, given?.text].find((text) => typeof text === 'string') ?? '';
 
 /** @param {any} given @returns {Step} */
 export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [], intro, why, fix }) {

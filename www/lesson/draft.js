@@ -34,8 +34,8 @@ export function restoreDraft(linked) {
 /** @param {string} text @returns {{title: string, steps: import('./step-editor.js').Draft[]}} an empty draft if the text is none */
 export function parseDraft(text) {
   try {
-    const { title = '', steps } = JSON.parse(text);
-    return { title, steps: steps.map((/** @type {object} */ step) => ({ link: 'v1:', ...step })) };
+    const { title = '', steps, ...others } = JSON.parse(text);
+    return { title, ...others, steps: steps.map((/** @type {object} */ step) => ({ link: 'v1:', ...step })) };
   } catch {
     return { title: '', steps: [] };
   }
@@ -43,8 +43,8 @@ export function parseDraft(text) {
 
 /** Appends a step to the saved draft, and returns that as JSON. @param {import('./step-editor.js').Draft} step */
 export function withStep(step) {
-  const { title, steps } = parseDraft(restoreDraft(''));
-  const text = JSON.stringify({ title, steps: [...steps, step] });
+  const draft = parseDraft(restoreDraft(''));
+  const text = JSON.stringify({ ...draft, steps: [...draft.steps, step] });
   saveDraft(text, text);
   return text;
 }

@@ -49,13 +49,14 @@ export class Handout {
     return `${this.#address}#${linkOf({ ...this.#lesson.place, ...to, presents: false }, scenario, this.#host.link)}`;
   }
 
-  /** @param {import('./bars.js').Now} now */
-  joinSlide({ words, course }) {
-    const slide = { words, title: course.title || words.text('lesson.choose') };
+  /** @param {import('./bars.js').Now} now @param {string} [scenario] the current step's */
+  joinSlide({ words, course, place: { step, page } }, scenario) {
+    const hasBegun = page !== 'start' && step <= course.steps.length;
+    const slide = { words, step: hasBegun ? step : 0, title: course.title || words.text('lesson.choose') };
     if (!this.#address) return joinSlide({ ...slide, text: 'lesson.join.local' });
-    // `cargo xtask workshop` names the lesson to which /join redirects.
+    // The site names the lesson to which its /join redirects.
     const short = metaContent('join') === course.name && new URL('join', this.#address).href;
-    const code = codeOf(this.#session.engine, short || this.#addressOf({ ...START, inRoom: true }), words.text('lesson.join.code'));
+    const code = hasBegun ? this.code(step, true, scenario) : codeOf(this.#session.engine, short || this.#addressOf({ ...START, inRoom: true }), words.text('lesson.join.code'));
     if (!code) return joinSlide({ ...slide, text: 'lesson.join.long' });
     if (course.name === OWN) return joinSlide({ ...slide, code, text: 'lesson.join.scan' });
     return joinSlide({ ...slide, code, text: 'lesson.join.open', address: short || `${this.#address}#v1:lesson=${course.name}&view=room` });

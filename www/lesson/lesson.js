@@ -181,7 +181,7 @@ export class Lesson {
     if (Composer) this.#compose(Composer, now, theme);
     else if (step) this.#teach(now, step, asked, theme);
     else this.#showPage(recap(words, course.steps.map((one, index) => evaluateStep(one, linkOf(this.#answered(index + 1), 'v1:', ''), now)), this.#isWhole));
-    if (this.#showsJoin) this.#showPage(this.#handout.joinSlide(now));
+    if (this.#showsJoin) this.#showPage(this.#handout.joinSlide(now, this.#shown?.start));
     const code = place.presents && step && !this.#showsJoin ? this.#handout.code(place.step, true, this.#shown?.start) : null;
     const choices = !this.#takesGuess ? 0 : this.#shown?.choices.length ?? 0;
     patch(this.foot, place.presents ? [presenterBar(now, choices), code ?? ''] : []);
@@ -202,11 +202,11 @@ export class Lesson {
     const position = { isFirst: place.step === 1, isLast: place.step === course.steps.length };
     const begun = step.puzzle && this.evaluate(step.link);
     const parts = begun
-      ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun })
+      ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun, marks: this.#describe(shown.answer.link).marks })
       : question({ ...shown, ...position, words });
     const link = current?.link ?? shown.concealed;
     // All states share the scale of the tallest bar.
-    const scale = Math.max(...[...reports, begun ?? reports[0]].flatMap(({ load }) => [load.a.busiestShare ?? 0, load.b.busiestShare ?? 0]));
+    const scale = Math.max(...[...reports.filter(({ settings }) => settings.panel === 'load'), begun ?? reports[0]].flatMap(({ load }) => [load.a.busiestShare ?? 0, load.b.busiestShare ?? 0]));
     const limit = step.puzzle?.goals.find((goal) => goal.figure === 'load.a.busiestShare')?.below;
     this.talk.replaceChildren();
     this.stage.show(parts, { link, theme, scale, isConcealed: !current, goal: limit && limit * reports[0].settings.a.partitions }, words);
@@ -240,7 +240,8 @@ export class Lesson {
     this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
     const [view, { language }] = [/** @type {import('../base/engine.js').View} */ (this.#session.view), this.#session.speech];
     const { sentence: { lead, rest }, charts } = view.say(language);
-    return { lead, rest, sign: view.caption(language).sign, hasChart: charts.length > 0 };
+    const { sign, marks } = view.caption(language);
+    return { lead, rest, sign, marks, hasChart: charts.length > 0 };
   }
 
   /** @param {ComposerClass} Composer @param {Open} now @param {string} theme */
@@ -302,11 +303,11 @@ export class Lesson {
     return `${publicAddress(false) ?? location.href.replace(/#.*/s, '')}#${await toFragment(link)}`;
   }
 
-  /** One page on. The main button skips the optional changes. */
-  next(skipsOptional = false) {
+  /** One page along the path. */
+  next() {
     if (this.#showsJoin) return this.toggleJoin();
     if (!this.step || !this.#shown) return;
-    const move = forward(this.step, this.#shown, skipsOptional);
+    const move = forward(this.step, this.#shown);
     if (move) this.go(move);
     else this.#nextStep();
   }
@@ -373,7 +374,7 @@ export class Lesson {
     const acts = {
       guess: () => this.guess(Number(pressed?.dataset.guess)),
       change: () => this.go({ change: Number(pressed?.dataset.change), page: '' }, false),
-      main: () => this.next(true),
+      main: () => this.next(),
       next: () => this.next(),
       back: () => this.back(),
       step: () => this.#nextStep(),

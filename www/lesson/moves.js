@@ -10,18 +10,19 @@ import { nextOnPath } from './states.js';
 /** @param {import('./states.js').State | undefined} state @returns {Move} */
 const toState = (state) => (state ? { change: state.change, page: state.page } : null);
 
-/** @param {Step} step @param {Evaluated} shown @param {boolean} skipsOptional @returns {Move} */
-export function forward(step, shown, skipsOptional) {
-  const { intro, intros, current, states } = shown;
+/** @param {Step} step @param {Evaluated} shown @returns {Move} */
+export function forward(step, shown) {
+  const { intro, intros, current } = shown;
   if (intro) return { page: intros[intros.indexOf(intro) + 1]?.page ?? '' };
   if (!current) return guessed(step, shown.guess ?? 0);
-  return toState(skipsOptional ? nextOnPath(shown) : states[states.indexOf(current) + 1]);
+  return toState(nextOnPath(shown));
 }
 
 /** @param {Step} step @param {Evaluated} shown @param {boolean} hasIntro whether the step is the first with its introduction @returns {Move} */
-export function backward(step, { intro, intros, current, states, guess }, hasIntro) {
+export function backward(step, { intro, intros, current, path, answer, guess }, hasIntro) {
   if (step.puzzle) return null;
-  if (guess !== null) return (current && toState(states[states.indexOf(current) - 1])) ?? ASKING;
+  if (current && !path.includes(current)) return toState(answer);
+  if (guess !== null) return (current && toState(path[path.indexOf(current) - 1])) ?? ASKING;
   const previous = intro ? intros[intros.indexOf(intro) - 1] : hasIntro && intros.at(-1);
   return previous ? { page: previous.page } : null;
 }

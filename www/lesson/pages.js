@@ -50,12 +50,13 @@ export function refusal(errors, words) {
   return el('section', { role: 'alert' }, heading, el('ul', {}, ...items));
 }
 
-/** How the room opens the lesson, or what the presenter must do first. @param {{words: Words, title: string, text: string, code?: SVGElement, address?: string}} slide `text` is a message's id */
-export function joinSlide({ words, title, text, code, address = '' }) {
+/** How the room opens the lesson, or what the presenter must do first. @param {{words: Words, title: string, step: number, text: string, code?: SVGElement, address?: string}} slide `text` is a message's id, and `step` is 0 at the start */
+export function joinSlide({ words, title, step, text, code, address = '' }) {
   const texts = [
     el('h2', { tabindex: -1 }, title),
     el('p', {}, ...marked(words.text(text))),
     el('code', { class: 'address' }, shortAddress(address)),
+    step > 0 && address ? el('p', {}, ...marked(words.text('lesson.join.step', { n: step }))) : '',
     el('small', {}, words.text('lesson.join.again')),
   ];
   return el('section', { class: 'join-slide' }, code ?? '', el('div', {}, ...texts));

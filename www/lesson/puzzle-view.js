@@ -1,6 +1,7 @@
 // What a puzzle shows: its goals as they stand, the settings, and all tries on one scale.
 
 import { written } from '../base/paths.js';
+import { legendEntries } from '../figure/legend.js';
 import { el, exactField, sign } from '../ui/dom.js';
 import { figure, filled } from './asked.js';
 import { button } from './button.js';
@@ -20,6 +21,7 @@ import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
  * @property {Report} report
  * @property {Report} begun the report of the start
  * @property {import('../base/engine.js').Offers} offers
+ * @property {import('../pkg/copartition.js').LegendEntry[]} marks the legend, if the chart has none of its own
  * @property {Try[]} tries
  * @property {string} solution the hint or a solution in words, where it was asked for
  */
@@ -41,7 +43,10 @@ export function puzzle(now) {
   return {
     prompt: [task(attempt), solution(attempt)],
     outcome: [goals(attempt)],
-    controls: [el('ul', { class: 'settings' }, ...settings)],
+    controls: [
+      el('p', { class: 'marks' }, ...legendEntries('span', now.marks)),
+      el('ul', { class: 'settings' }, ...settings),
+    ],
     navigation: navigation(attempt),
   };
 }
@@ -93,10 +98,12 @@ function solution({ step, changed, isDone, report, words, solution }) {
 }
 
 /** @param {Attempt} attempt */
-function goals({ step: { puzzle, link: start }, link, changed: { length: n }, report, words }) {
+function goals({ step: { puzzle, link: start }, link, changed, report, words }) {
+  const n = changed.length;
   const items = puzzle.goals.map((goal, at) => {
     const met = isMet(goal, report, link, start);
-    const text = (!met && puzzle.unmet?.[at]) || puzzle.says[at];
+    const condition = changed.map(({ name }) => puzzle.goalsWith?.[name]?.[at]).find(Boolean);
+    const text = (met ? condition : puzzle.unmet?.[at]) || puzzle.says[at];
     const state = el('span', { class: 'hidden' }, ` (${words.text(met ? 'lesson.puzzle.met' : 'lesson.puzzle.open')})`);
     return el('li', { 'data-met': met }, sign(met ? 'on' : 'hot'), filled(text, report, null, words), state);
   });

@@ -24,9 +24,9 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [candidates] values of a free-text setting for the solver to try
  */
 /**
- * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], best?: {figure: string, has: string}, caution?: string}} Puzzle
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], goalsWith?: Record<string, string[]>, names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], best?: {figure: string, has: string}, caution?: string}} Puzzle
  * `solution` has each setting's value, if it takes several changes. `caution` is said of a solution whose value at `best.figure` lacks `best.has`.
- * `unmet` replaces a goal's text until it is met. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
+ * `unmet` replaces a goal's text until it is met, and `goalsWith` while a setting is changed. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
  */
 /** @typedef {(link: string) => Report} Work */
 

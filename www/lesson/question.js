@@ -17,7 +17,12 @@ export function question(now) {
   if (intro) return introduction(intro, now);
   if (now.isHeld) return heldGuess(now);
   const told = current?.page && el('p', { class: 'told', tabindex: -1 }, ...explanation(current, words));
-  const ask = [el('p', { class: 'lead' }, now.lead), el('h2', { tabindex: -1 }, now.question)];
+  // The lead describes the question's scenario, which another tab has changed.
+  const isOutdated = current !== null && !current.isAnswer && !current.isGuess;
+  const ask = [
+    el('p', { class: 'lead', 'data-outdated': isOutdated }, now.lead),
+    el('h2', { tabindex: -1 }, now.question),
+  ];
   return {
     prompt: told
       ? [el('p', { class: 'lead rule' }, now.rule || now.question), told]
@@ -93,7 +98,10 @@ function answerChoices({ words, guess, current, inputs, choices: options }) {
     isCorrect: isCorrect && (current?.isAnswer || isTyped),
   }));
   const label = words.text('lesson.guesses');
-  const tags = { correct: `✓ ${words.text('lesson.is')}`, chosen: label };
+  const tags = {
+    correct: `✓ ${words.text(options[Number(guess) - 1]?.isCorrect ? 'lesson.right' : 'lesson.is')}`,
+    chosen: label,
+  };
   return choices(all, { label, isRevealed: current !== null, tags });
 }
 
@@ -108,6 +116,8 @@ function navigation(now) {
   const back = backButton(words.text('lesson.back'), isFirst && !current && intros.length === 0);
   if (!current) return [back, button('next', { class: 'quiet skip' }, words.text('lesson.skip'))];
   const next = nextOnPath(now);
-  const within = next && { '': 'lesson.show', why: 'lesson.toWhy', fix: 'lesson.toFix' }[next.page];
+  const within =
+    next &&
+    { '': next.isAnswer ? 'lesson.show' : 'lesson.advance', why: 'lesson.toWhy', fix: 'lesson.toFix' }[next.page];
   return [back, mainButton(words.text(within ?? (isLast ? 'lesson.end' : 'lesson.next')))];
 }

@@ -27,6 +27,9 @@ export class Remote {
     if (event.defaultPrevented || isShortcut(event) || !this.#lesson.element.isConnected) return;
     const [target] = event.composedPath();
     const kind = target instanceof Element ? target.localName : '';
+    // Leaving the field of a typed key gives the other keys back to the lesson.
+    if (target instanceof HTMLInputElement && target.dataset.types && ['Enter', 'Escape'].includes(event.key) && !event.isComposing)
+      return /** @type {HTMLElement | null} */ (this.#lesson.element.querySelector('.outcome h2'))?.focus();
     // A control that has the focus keeps what it is used with.
     if (TYPED.includes(kind) && !OF_REMOTES.includes(event.key)) return;
     if (PRESSED.includes(kind) && event.key === ' ') return;

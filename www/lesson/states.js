@@ -71,8 +71,8 @@ export function evaluateStep(step, link, engine) {
     const { text = '', change = 0 } = step[page] ?? {};
     return text ? [{ ...stateOf(change), page, text: fill(text, reports[change]), isAnswer: false }] : [];
   });
-  const path = [...(tried ? [tried.state] : []), answer, ...explained];
-  const states = [...path, ...others.filter(({ change }) => explained.every((state) => state.change !== change))];
+  const path = [...(tried ? [tried.state] : []), answer, ...(explained.length > 0 ? explained : others)];
+  const states = [...path, ...others.filter(({ change }) => path.every((state) => state.change !== change))];
   const intros = step.intros.map(({ title, text }, index) => ({
     page: `intro${index > 0 ? index + 1 : ''}`,
     title: fill(title),
@@ -92,7 +92,7 @@ export function evaluateStep(step, link, engine) {
     concealed: chartLink(step, links[step.bet]),
     current: (guess === null && !step.puzzle) || isHeld ? null : (linked ?? states[0]),
     intro: guess === null ? intros.find(({ page }) => page === place.page || place.page === 'start') : undefined,
-    /** The states that the main button walks through. `states` continues with the optional ones. */
+    /** The states that every way of advancing walks through. `states` continues with the optional ones. */
     path,
     intros,
     isHeld,

@@ -6,7 +6,7 @@ import { fromFragment } from '../base/link.js';
 import { changedFields, settingOf, settingsText } from '../base/settings.js';
 import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
-import { flaws, stepOf } from './course.js';
+import { flaws, stepOf, textIn } from './course.js';
 import { FormField, action } from './form-field.js';
 import { evaluateStep } from './states.js';
 import { placeholder, unsetText } from './unset.js';
@@ -15,13 +15,15 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 /** @typedef {import('../base/engine.js').Report} Report */
 /**
  * A step as a lesson file has it. Fields without a control are kept as they are.
- * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, why?: {change?: number}, fix?: {change?: number}, take?: string}} Draft
+ * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, why?: Explanation, fix?: Explanation, take?: string}} Draft
  */
+/** @typedef {string | {text?: string, change?: number}} Explanation */
 /** @typedef {import('./states.js').Engine & {theme: string}} Tools */
 
 /** The fields that are typed. A list has one item per line. */
 const TEXTS = /** @type {const} */ (['lead', 'question', 'take', 'link']);
 const LISTS = /** @type {const} */ (['guesses', 'changes', 'notes']);
+const EXPLANATIONS = /** @type {const} */ (['why', 'fix']);
 
 /** The fields go last, where they override `assumed`. @param {string} link @param {string} fields */
 const withFields = (link, fields) =>
@@ -44,12 +46,14 @@ export class StepEditor {
   #summary = el('summary');
   #accept = action(() => this.#acceptUnset());
   #remove;
+  /** The buttons that move the step up and down. */
+  #moves;
 
   /**
    * @param {Draft} step edited in place @param {import('../co-partition.js').CoPartition} chart @param {() => Tools} tools
-   * @param {(isFinal: boolean) => void} onEdit @param {() => void} onRemove
+   * @param {(isFinal: boolean) => void} onEdit @param {{remove: () => void, move: (by: number) => void}} list
    */
-  constructor(step, chart, tools, onEdit, onRemove) {
+  constructor(step, chart, tools, onEdit, { remove, move }) {
     this.#step = step;
     this.#chart = chart;
     this.#tools = tools;
@@ -57,8 +61,16 @@ export class StepEditor {
     const fields = (this.#fields = Object.fromEntries([
       ...TEXTS.map((name) => [name, this.#field(name, el('input', { type: 'text' }))]),
       ...LISTS.map((name) => [name, this.#field(name, exactField('textarea', { rows: 3 }))]),
+      ...EXPLANATIONS.map((name) => [name, this.#explanationField(name)]),
     ]));
-    this.#remove = action(onRemove);
+    this.#remove = action(remove);
+    /** @type {HTMLButtonElement[]} */
+    const moves = (this.#moves = [-1, 1].map((by) =>
+      action((button) => {
+        move(by);
+        [button, ...moves].find(({ hidden }) => !hidden)?.focus();
+      }),
+    ));
     chart.compact = true;
     chart.addEventListener('cp-render', () => this.#showPending());
     const [lead, question, take, link, guesses, changes, notes] = [...TEXTS, ...LISTS].map(
@@ -66,7 +78,17 @@ export class StepEditor {
     );
     const advanced = el('details', {}, this.#summary, lead, guesses, changes, notes, link);
     const answer = [this.#value.element, this.#accept, this.#answer, this.#proof.element];
-    const texts = el('div', {}, ...answer, question, take, advanced, this.#remove);
+    const texts = el(
+      'div',
+      {},
+      ...answer,
+      question,
+      take,
+      fields.why.element,
+      fields.fix.element,
+      advanced,
+      el('div', { class: 'ways' }, ...moves, this.#remove),
+    );
     this.element = el('fieldset', {}, this.#legend, el('div', {}, chart, this.#pending, this.#changes), texts);
   }
 
@@ -78,6 +100,15 @@ export class StepEditor {
       // A whole URL and a compressed link are accepted too.
       else if (name === 'link') this.#step.link = (await fromFragment(text.trim().replace(/^[^#]*#/, ''))).text;
       else this.#step[name] = text.trim();
+      this.#onEdit(isFinal);
+    });
+  }
+
+  /** One that names its chart keeps it. @param {(typeof EXPLANATIONS)[number]} name */
+  #explanationField(name) {
+    return new FormField(el('textarea', { rows: 3 }), (typed, isFinal) => {
+      const [old, text] = [this.#step[name], typed.trim()];
+      this.#step[name] = typeof old === 'object' && old?.change ? { ...old, text } : text || undefined;
       this.#onEdit(isFinal);
     });
   }
@@ -178,6 +209,7 @@ export class StepEditor {
     for (const list of [step.changes, step.texts]) list?.splice(index, 1);
     if (step.bet && step.bet > index) step.bet -= 1;
     for (const told of [step.why, step.fix]) {
+      if (typeof told === 'string') continue;
       if (told?.change === index + 1) delete told.change;
       else if (told?.change && told.change > index) told.change -= 1;
     }
@@ -187,8 +219,8 @@ export class StepEditor {
     this.#value.input.focus({ preventScroll: true });
   }
 
-  /** @param {number} number from 1 @param {(field: string) => string} issueOf */
-  update(number, issueOf) {
+  /** @param {number} number from 1 @param {number} count of steps @param {(field: string) => string} issueOf */
+  update(number, count, issueOf) {
     const [step, chart, { words, theme, evaluate }] = [this.#step, this.#chart, this.#tools()];
     const say = (/** @type {string} */ id, values = {}) => words.text(`lesson.make.${id}`, values);
     const evaluated = this.#work();
@@ -214,6 +246,11 @@ export class StepEditor {
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     for (const name of LISTS) this.#fields[name].update(say(name), [step[name] ?? []].flat().join('\n'), issueOf(name));
+    for (const name of EXPLANATIONS) this.#fields[name].update(say(name), textIn(step[name]), '');
+    const [up, down] = this.#moves;
+    [up.hidden, down.hidden] = [number === 1, number === count];
+    setText(up, say('up'));
+    setText(down, say('down'));
     // An error must not be hidden in the closed section.
     this.element.querySelector('details:has([aria-invalid])')?.setAttribute('open', '');
     const rows = (step.changes ?? []).map((change, index) => {

@@ -19,6 +19,16 @@ export function placeholder(report, field) {
   return linkField(field, String(value));
 }
 
+/** Paths of the report, and the only fields that can change their values. Any field may change another path's. */
+const DEPENDENCIES = [
+  [/^redis\.(together|slotsUsed|spoken\.together)/, /^redis\./],
+  [/^load\.a\./, /^a\b/],
+  [/^(change\.held\.)?alignment\./, /^(a|b|change)\b/],
+];
+
+/** @param {Step} step @param {string} field */
+const dependsOn = ({ figure }, field) => DEPENDENCIES.find(([path]) => path.test(figure))?.[1].test(field) ?? true;
+
 /** @param {Step} step @param {Report} report */
 const unsetIn = ({ figure }, report) => [
   ...report.missing,
@@ -29,7 +39,7 @@ const unsetIn = ({ figure }, report) => [
 /**
  * Sets the unset values of a step's scenarios to their placeholders.
  * @param {Step} step @param {string[]} scenarios @param {(link: string) => Report} evaluate
- * @returns {{links: string[], reports: Report[], unset: string[]}} the complete scenarios, and the fields that any of them lacked
+ * @returns {{links: string[], reports: Report[], unset: string[]}} the complete scenarios, and the fields that the answer depends on and any of them lacked
  */
 export function completed(step, scenarios, evaluate) {
   /** Setting one value can make the engine ask for the next. @param {string} link @param {string[]} unset @returns {{link: string, report: Report, unset: string[]}} */
@@ -44,7 +54,7 @@ export function completed(step, scenarios, evaluate) {
   return {
     links: all.map(({ link }) => link),
     reports: all.map(({ report }) => report),
-    unset: [...new Set(all.flatMap(({ unset }) => unset))],
+    unset: [...new Set(all.flatMap(({ unset }) => unset))].filter((field) => dependsOn(step, field)),
   };
 }
 

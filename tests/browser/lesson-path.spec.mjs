@@ -1,0 +1,128 @@
+// Every way of advancing walks the same pages, each of which fits its screen. A saved lesson returns to the editor.
+
+import { readFileSync } from 'node:fs';
+
+import { expect, settled, test } from './support.mjs';
+
+test.use({ reducedMotion: 'reduce' });
+
+const ELEMENT = 'main > co-partition';
+const linkOf = (page) => page.locator(ELEMENT).evaluate(({ link }) => link);
+const byButton = (page) => page.locator('.slide .ways :is(.first, .skip)').click();
+const byKey = (page) => page.keyboard.press('PageDown');
+
+async function show(page, link) {
+  await page.locator(ELEMENT).evaluate((element, link) => element.restore(link), link);
+  await settled(page);
+}
+
+/** The parts that would scroll. */
+const overflowing = (page, parts) =>
+  page
+    .locator(parts)
+    .evaluateAll((all) => all.filter((one) => one.scrollHeight > one.clientHeight + 1).map((one) => one.className));
+
+async function walk(page, link, advance) {
+  const pages = [];
+  await show(page, link);
+  while (!(await page.locator('.lesson .end').isVisible())) {
+    pages.push((await linkOf(page)).replace('&view=present', ''));
+    expect.soft(await overflowing(page, '.prompt, .outcome, .instead'), pages.at(-1)).toEqual([]);
+    await advance(page);
+    await settled(page);
+  }
+  return pages;
+}
+
+for (const [lesson, lang, tag] of [
+  ['six-against-eight', 'en', []],
+  ...['partitions', 'sizing'].flatMap((lesson) => ['en', 'id'].map((lang) => [lesson, lang, '@full'])),
+])
+  test(`${lesson} in ${lang} has the same pages on a phone and on a slide`, { tag }, async ({ page }) => {
+    test.setTimeout(400_000);
+    const link = `v1:lesson=${lesson}&lesson.page=intro&lang=${lang}`;
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.goto(`/#${link}`);
+    await page.locator('.ask').waitFor();
+    const pages = await walk(page, link, byButton);
+    expect(pages.filter((one) => one.includes('page=why'))).toHaveLength(lesson === 'partitions' ? 12 : 3);
+    await page.setViewportSize({ width: 1024, height: 768 });
+    expect(await walk(page, `${link}&view=present`, byKey)).toEqual(pages);
+    expect(await overflowing(page, '.talk')).toEqual([]);
+  });
+
+test('every optional tab continues to the why, by either way', { tag: '@full' }, async ({ page }) => {
+  test.setTimeout(400_000);
+  await page.goto('/#v1:lesson=partitions');
+  await page.locator('.ask').waitFor();
+  for (let step = 2; step <= 12; step++) {
+    const [answer, reached] = [`v1:lesson=partitions&lesson.step=${step}&lesson.guess=0`, new Set()];
+    await show(page, answer);
+    for (const tab of [null, ...(await page.locator('.states [aria-pressed="false"]').all())])
+      for (const advance of [byButton, byKey]) {
+        await show(page, answer);
+        await tab?.click();
+        await settled(page);
+        await advance(page);
+        await settled(page);
+        reached.add((await linkOf(page)).split('&').sort().join('&'));
+      }
+    expect([...reached]).toEqual([expect.stringContaining('page=why')]);
+  }
+});
+
+test('a typed name continues to the why', async ({ page }) => {
+  const answer = 'v1:lesson=partitions&lesson.guess=0';
+  await page.goto(`/#${answer}`);
+  for (const keys of [[], ['PageDown'], ['Enter', 'ArrowRight'], ['Escape', 'Space']]) {
+    await page.locator('.typed input').fill('budi');
+    await settled(page);
+    for (const key of keys) await page.keyboard.press(key);
+    if (keys.length === 0) await byButton(page);
+    await expect(page.locator('.told')).toContainText('Why.');
+    await show(page, answer);
+  }
+});
+
+test('a saved lesson opens in the editor, and saves again without loss', async ({ page }) => {
+  const first = {
+    link: 'v1:b=7',
+    question: 'First?',
+    intro: { title: 'Terms', text: 'A **key**.' },
+    changes: ['b=6', 'b=12'],
+    texts: ['Six', 'Twelve'],
+    why: { text: 'Because.', change: 2 },
+    fix: 'Use six.',
+    notes: ['Pause.'],
+    shows: 'by=keys',
+    answer: 'Few.',
+    proof: 1,
+  };
+  const second = { link: 'v1:', question: 'Second?' };
+  const lesson = { title: 'Ours', version: 3, steps: [first, second] };
+  const choose = (text) =>
+    page
+      .locator('.compose input[type="file"]')
+      .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  const saved = async () => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Save as a file' }).click(),
+    ]);
+    return JSON.parse(readFileSync(await file.path(), 'utf8'));
+  };
+  await page.goto('/#v1:lesson=new');
+  await choose(JSON.stringify(lesson));
+  await expect(page.getByLabel('Lesson title')).toHaveValue('Ours');
+  await expect(page.getByText('too long for a QR code')).toBeVisible();
+  expect(await saved()).toEqual(lesson);
+
+  await page.getByLabel('Why (').first().fill('So.');
+  await page.getByRole('button', { name: 'Move down' }).click();
+  await expect(page.getByRole('button', { name: 'Move up' })).toBeFocused();
+  await settled(page);
+  await Promise.all([page.waitForEvent('dialog').then((dialog) => dialog.dismiss()), choose(JSON.stringify(lesson))]);
+  await choose('{');
+  await expect(page.locator('.compose > .issue')).toContainText('JSON');
+  expect((await saved()).steps).toEqual([second, { ...first, why: { text: 'So.', change: 2 } }]);
+});
