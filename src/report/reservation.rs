@@ -37,6 +37,8 @@ pub(crate) enum Reservation {
     ByChance,
     /// The recommended partition count rests on an assumed number of consumers.
     AssumedGroup,
+    /// A resize is compared with today's salted keys, but the partition count decides which keys are hot.
+    OtherHotKeys,
 }
 
 impl Report {
@@ -70,6 +72,10 @@ impl Report {
             }
             Panel::Plan => skipped.or_else(|| self.about_plan()),
             Panel::Lag => skipped,
+            Panel::Change => {
+                let topic = self.settings.topic(TopicId::named(self.change.as_ref()?.of));
+                (is_clear && topic.salt > 0 && topic.salted == "hot").then_some(Reservation::OtherHotKeys)
+            }
             _ => None,
         }
     }

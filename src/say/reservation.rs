@@ -14,7 +14,10 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         Reservation::KeyedByTime(_) => "reserved.time",
         Reservation::MostlyKeyless(_) => "reserved.keyless",
         Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers => "reserved.uneven",
-        Reservation::SkippedKeys | Reservation::UncheckedTopic(_) | Reservation::UncountedRecords => "reserved.partly",
+        Reservation::SkippedKeys
+        | Reservation::UncheckedTopic(_)
+        | Reservation::UncountedRecords
+        | Reservation::OtherHotKeys => "reserved.partly",
         Reservation::SplitElsewhere => "reserved.split",
         Reservation::ByChance => "reserved.chance",
         Reservation::AssumedGroup => "reserved.group",
@@ -63,6 +66,7 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             (voice.message("reserved.uncounted"), voice.message("reserved.uncounted.rest"))
         }
         Reservation::SplitElsewhere => (voice.message("reserved.split.lead"), voice.message("reserved.split.rest")),
+        Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
         Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
         Reservation::AssumedGroup => {
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
@@ -103,6 +107,7 @@ mod tests {
             ("a=2&rows=BBCA,71;TLKM,29", "The load is somewhat uneven: one partition has 71%."),
             ("a=2&rows=BBCA,71;TLKM,29&panel=consumers&members=2", "The load is somewhat uneven: consumer 0 gets 71%."),
             ("a=2&rows=BBCA,40;TLKM,40;!null,20", "20% of the traffic has no key."),
+            ("a=1&rows=BBCA&a.salt=4&a.salted=hot&panel=change&change=6", "Keys that turn hot"),
             ("a=2&patterns=2026-<01..12>-<01..28>", "The keys are times"),
             ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {
@@ -118,6 +123,7 @@ mod tests {
     fn an_even_load_stays_blue_and_names_its_cost() {
         for (fields, part) in [
             ("a=2&rows=BBCA,55;TLKM,45;!null,10", "in total over time"),
+            ("a=1&rows=BBCA&a.salt=4&a.salted=hot&panel=change&change=6", "Keys that turn hot"),
             ("a=2&patterns=2026-01-31T08:<00..59>:<00..59>Z", "equally busy"),
             ("a=2&patterns=user-<1..900>&a.salt=4", "salted keys lose their order"),
             ("rows=x,9;y,5&a.client=kafka-go", "lose their order"),
