@@ -396,18 +396,18 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
       counts: [one.querySelectorAll("script").length, one.body.children.length, other.body.querySelectorAll("*").length],
       script: script.getAttribute("src"),
       link: element.getAttribute("link"),
-      text: element.querySelector("figcaption strong").textContent,
+      text: element.querySelector("p").textContent,
       room: Number(/min-height: (\d+)/.exec(element.getAttribute("style"))[1]),
       src: iframe.getAttribute("src"),
       title: iframe.title,
       height: Number(iframe.height),
     };
   }, [code, frame]);
-  // A script, a preload and the element; and a frame with its script.
-  expect(found.counts).toEqual([1, 3, 2]);
+  // A script and the element; and a frame with its script.
+  expect(found.counts).toEqual([1, 2, 2]);
   expect(sentence).toContain(found.text);
   expect(found.room).toBeGreaterThan(400);
-  expect(found).toMatchObject({ script: "copartition/co-partition-define.js", link, src: `copartition/embed.html#${link}` });
+  expect(found).toMatchObject({ script: "/copartition/co-partition-define.js", link, src: `/copartition/embed.html#${link}` });
   expect(found.title).toBe(`Copartition: ${await page.locator(".says strong > span").last().textContent()}`);
   expect(found.height).toBeGreaterThan(400);
   await page.evaluate((link) => {
@@ -536,8 +536,9 @@ test("a whole figure for an article is copied, with a word about the files that 
   await open(page, "v1:pin=UNVR");
   await openBox(page);
   await embedPasted(page);
+  await page.getByLabel("Include a static chart").check();
   const code = await copied(page, act(page, "copy-element"));
-  await expect(page.getByRole("dialog")).toContainText("needs the copartition folder");
+  await expect(page.getByRole("dialog")).toContainText("needs the files at /copartition/");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);
   // Where no script runs it says and shows what the page does.
   const [sentence, keys] = await page.locator("co-partition").first().evaluate((element) => [element.sentence, element.report.keys.rows.length]);
@@ -577,7 +578,7 @@ test("the embed preview follows theme and width, and the iframe fits a phone wit
   const [iframe] = (await copied(page, await iframeAction(page, "copy-frame"))).split("\n");
   await axe(page, "co-partition");
   await page.setViewportSize({ width: 390, height: 800 });
-  await article(page, { figure: iframe.replace("copartition/", "") });
+  await article(page, { figure: iframe.replace("/copartition/", "") });
   const figure = page.frameLocator("iframe").locator(".frame[data-dark]");
   await expect(figure).toBeVisible();
   expect(await figure.evaluate(() => document.body.offsetHeight - innerHeight)).toBeLessThanOrEqual(0);
