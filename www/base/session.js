@@ -200,10 +200,11 @@ export class Session {
   /**
    * Gives tables, charts and text the long lists of the evaluated scenario. `report` keeps its short ones, since converting the rows takes
    * longer than computing them.
-   * @param {string} link @param {Data} data @param {(view: View) => void} adjust
+   * @param {(view: View) => void} adjust
    */
-  lengthen(link, data, adjust) {
-    const view = this.#hand(data).evaluate(this.#short(link), ALL_ROWS);
+  lengthen(adjust, link = this.#link) {
+    const view = this.view && link !== null && this.#session?.evaluate(this.#short(link), ALL_ROWS);
+    if (!view) return;
     adjust(view);
     this.before.follow(view, this.#view, null);
     this.#view = view;

@@ -169,7 +169,7 @@ export class Controller {
 
   /** @param {boolean} on */
   keepBefore(on) {
-    this.session.keepBefore(on, this.store.scenario.link, this.store.scenario.data);
+    this.evaluator.keepBefore(on);
     this.loop.ask(PAINT);
   }
 

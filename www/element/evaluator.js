@@ -91,8 +91,16 @@ export class Evaluator {
     if (!this.#prepare(this.#store.asked(), ALL_ROWS, () => (this.#isStopped = true))) return AGAIN;
     // The views of the main panels get their long lists from the engine, and none from the report.
     if (isLate || !MAIN_PANELS.includes(settings.panel)) this.#evaluate(ALL_ROWS);
-    else this.#session.lengthen(this.#store.asked(), this.#store.scenario.data, (view) => this.#adjust(view));
+    else this.#session.lengthen((view) => this.#adjust(view), this.#store.asked());
     return true;
+  }
+
+  /** @param {boolean} on */
+  keepBefore(on) {
+    const { link, data } = this.#store.scenario;
+    // Every panel is compared with it, so it needs the sections of closed panels too.
+    if (on) this.#session.lengthen((view) => this.#adjust(view));
+    this.#session.keepBefore(on, link, data);
   }
 
   /** The report and view with every edit applied, including those not yet painted. */
