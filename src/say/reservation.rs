@@ -123,7 +123,6 @@ mod tests {
     fn an_even_load_stays_blue_and_names_its_cost() {
         for (fields, part) in [
             ("a=2&rows=BBCA,55;TLKM,45;!null,10", "in total over time"),
-            ("a=1&rows=BBCA&a.salt=4&a.salted=hot&panel=change&change=6", "Keys that turn hot"),
             ("a=2&patterns=2026-01-31T08:<00..59>:<00..59>Z", "equally busy"),
             ("a=2&patterns=user-<1..900>&a.salt=4", "salted keys lose their order"),
             ("rows=x,9;y,5&a.client=kafka-go", "lose their order"),

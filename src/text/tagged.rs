@@ -11,7 +11,8 @@ use super::{
 fn split(key: &str) -> Option<[&str; 3]> {
     let (before, rest) = key.split_once('{')?;
     let (tag, after) = rest.split_once('}')?;
-    (!tag.is_empty()).then_some([before, tag, after])
+    // The braces of an escape such as `\u{202e}` are not in the key.
+    (!tag.is_empty() && !before.ends_with("\\u")).then_some([before, tag, after])
 }
 
 /// A key in `max_columns`, as the text up to its tag, the tag, and the rest. `None` without a tag, or without room for the braces.
@@ -69,5 +70,6 @@ mod tests {
             }
         }
         assert_eq!(parts(keys[0], &keys[..2], 11).unwrap().concat(), "…{u17}:cart");
+        assert_eq!(parts(r"cart:\u{202e}:17", &[], 11), None);
     }
 }

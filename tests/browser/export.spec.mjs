@@ -113,7 +113,7 @@ async function compare({ chart, svg, png }) {
     if (this.canvas === canvas) texted.push([text, anchors[this.textAlign], this.fillStyle, /600/.test(this.font)].join(" "));
     return fillText.call(this, text, x, y);
   };
-  element.link = element.link;
+  canvas.dispatchEvent(new Event("contextrestored"));
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   CanvasRenderingContext2D.prototype.fillText = fillText;
   // On a busy machine the hand may rest meanwhile, and the same is drawn once more.

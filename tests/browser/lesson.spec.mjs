@@ -139,9 +139,8 @@ test("an explanation wraps beside the chart", async ({ page }) => {
   expect(await page.locator(".found .explanation").evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
-test("step 3 shows why with the cycle of 24, which a slider scrubs", async ({ page }) => {
-  await open(page, `${place("partitions", 3, "en")}&lesson.guess=0`);
-  await page.getByRole("button", { name: "Why?" }).click();
+test("step 3 has a tab with the cycle of 24, which a slider scrubs", async ({ page }) => {
+  await open(page, `${place("partitions", 3, "en")}&lesson.guess=0&lesson.change=3`);
   await expect(page.locator(".outcome h2")).toHaveText("6 of every 24 hashes get the same partition.");
   await expect(page.locator(".cycle td[data-same]")).toHaveCount(12);
   await page.getByRole("slider", { name: "Hash" }).fill("31");
@@ -498,7 +497,7 @@ for (const name of ["own", "talk.json"]) {
 
 test("step 11 has its chart on the way back from its replay", async ({ page }) => {
   await open(page, `${place("partitions", 11, "en")}&lesson.guess=0&lesson.change=3`);
-  await expect(page.locator(".told")).toContainText("old records wait");
+  await expect(page.locator(".told")).toContainText("overtakes v2");
   await press(page, "PageUp");
   await expect(page.locator('canvas[data-chart="mapping"]')).toBeVisible();
 });

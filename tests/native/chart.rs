@@ -250,7 +250,7 @@ fn the_label_of_missing_partitions_is_shortened_to_fit_its_box() {
     for (link, lang, width, label) in [
         ("v1:a=6&b=8", "id", WIDE, ">tanpa partition 6<"),
         ("v1:a=12&b=16", "id", WIDE, ">tanpa 12–15<"),
-        ("v1:a=12&b=16", "id", 288.0, ">12–15<"),
+        ("v1:a=12&b=16&rows=BBCA", "id", 288.0, ">12–15<"),
         ("v1:a=6&b=8", "en", WIDE, ">no partition 6<"),
         ("v1:a=12&b=16", "en", WIDE, ">no 12–15<"),
         ("v1:a=12&b=16", "en", PHONE, ">no 12–15<"),

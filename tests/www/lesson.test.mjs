@@ -55,16 +55,16 @@ test("the hour teaches what it says it does", () => {
   assert.deepEqual(outcomes, [
     ["Always the same one", "", ""],
     ["Clearly more", "54%", "41.8%", "30%", "19%"],
-    ["0 to 3", "1 of 10", "2 of 10", "10 of 10", "1 of 10"],
+    ["0 to 3", "1 of 10", "2 of 10", "10 of 10", "1 of 10", "1 of 10"],
     ["6", "6", "3 of 10", "10 of 10", "10 of 10"],
-    ["0 to 3", "0 of 10", "10 of 10"],
-    ["No", "", "34.3%", "100%"],
+    ["0 to 3", "0 of 10", "10 of 10", "0 of 10"],
+    ["No", "", "34.3%", "100%", "0%"],
     ["60 to 100%", "70%", "70%", "70%", "10%"],
-    ["Under a third", "20.1%", "42%", "20.1%"],
+    ["Under a third", "20.1%", "42%", "20.1%", "50%"],
     ["0 to 3", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
     ["3", "3 of 9", "0 of 6", "6 of 12"],
     ["About half", "501 of 1,000", "859 of 1,000", "667 of 1,000", "", ""],
-    ["No", "", "", ""],
+    ["No", "", "", "", "", ""],
   ]);
 });
 
@@ -262,7 +262,8 @@ test("a shared step with unset values lists them, and has a chart and an answer"
   const link = "v1:origin=own&topics=3&join=keyed&rows=x,5;y&assumed=a,b,t3,a.client,b.client,t3.client,members,masters";
   for (const { path } of VALUES) {
     const { unset, hasChart, report } = revealed(ownStep({ link, figure: path }));
-    assert.ok(unset.length > 0 && hasChart, path);
+    assert.ok(hasChart, path);
+    assert.equal(unset.length === 0, path === "redis.together of redis.pairs", path);
     assert.doesNotMatch(report.answer.id, /^(missing|assumed)-value/, path);
     assert.deepEqual(report.issues, [], path);
   }

@@ -59,5 +59,6 @@ test("a site that knows no address names none", () => {
   const { "og:title": title, "og:image": image } = head(folder, "hot-region");
   assert.ok(title && image === undefined);
   assert.ok(!existsSync(join(folder, "hot-region/oembed.json")));
-  assert.equal(readdirSync(folder).length, presets.length + 4 + 2);
+  assert.ok(existsSync(join(folder, "join/index.html")));
+  assert.equal(readdirSync(folder).length, presets.length + 4 + 3);
 });

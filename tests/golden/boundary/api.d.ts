@@ -1178,6 +1178,8 @@ export interface Said {
 }
 
 export interface SaidCaption {
+    yours: Text;
+    yourSign: string;
     line: Text;
     sign: string;
     chart: SaidChart | null;
