@@ -4,7 +4,7 @@
 //! The phases are `head`, `dialect`, `comments`, `layout`, `columns`, `roles` and `ambiguity`. Each sampled column has a `profile` and a `kind`, from which the rules in
 //! `header`, `weight`, `key` and `partition` assign the roles.
 //!
-//! - Header: Needs evidence: text above a numeric column, known column names (`email,plan`), or a shape that differs from its
+//! - Header: Each column votes. Evidence is text above a numeric column, known column names (`email,plan`), or a shape that differs from its
 //!   column (`shipment` above `SH-40020`). `key-1` is data.
 //! - Key: A column named key, then the first id, then a category, then whole numbers that repeat. An id with a name such as
 //!   `user_id` or `customer` comes first, and one with fewer than eight values last.

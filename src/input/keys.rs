@@ -155,7 +155,9 @@ impl Sample {
             _ => form.is_json() && comment::is_marked(line),
         };
         let lines = self.text.lines().filter(|line| is_text(line)).zip(0..);
-        let rows = lines.skip_while(|(line, index)| index < titles && comment::is_marked(line.as_bytes()));
+        let rows = lines.skip_while(|(line, index)| {
+            index < titles && (dialect.header_width.is_some() || comment::is_marked(line.as_bytes()))
+        });
         rows.map(|(line, _)| line).filter(|line| !is_skipped(line.as_bytes())).take(EXAMINED).collect()
     }
 
@@ -269,7 +271,9 @@ impl Sample {
                 line.split(char::from(delimiter)).nth(1).is_some_and(|cell| cell.starts_with(|c| c != ' '))
             };
             let rows = lines.iter().filter(is_row).filter(|line| !line.starts_with(char::is_whitespace)).count();
-            rows > 1 && 10 * rows >= 9 * lines.len() && !self.keys().iter().any(|key| key.contains('='))
+            let is_regular = *header && columns.len() > 2 && self.table.rows_unread == 0;
+            let is_setting = |key: &&str| key.contains('=') && (!is_regular || syntax::has_secret(key));
+            rows > 1 && 10 * rows >= 9 * lines.len() && !self.keys().iter().any(is_setting)
         };
         // Unlike those, a table with such spaces has a header or a column of numbers, and no brackets.
         let is_padded = self.shape.dialect.is_padded

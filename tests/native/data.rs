@@ -5,6 +5,7 @@ mod columns;
 mod comments;
 mod files;
 mod formats;
+mod layouts;
 mod multiline;
 mod plain;
 mod tables;

@@ -89,11 +89,11 @@ impl Delimited {
     pub(crate) fn record(&mut self, text: &[u8], last: bool, cells: &mut Cells) -> Option<Record> {
         let mut rest = text.get(..ROW_LIMIT + 2).unwrap_or(text);
         let last = last && rest.len() == text.len();
-        if cells.bytes.len() <= ROW_LIMIT + 2 {
-            cells.bytes.resize(ROW_LIMIT + 3, 0);
-        }
         let (mut read, mut written, mut count) = (0, 0, 0);
         let at_end = loop {
+            if cells.bytes.len() <= written {
+                cells.bytes.resize(2 * written + 256, 0);
+            }
             if cells.ends.len() <= count {
                 cells.ends.resize(2 * count + 16, 0);
             }

@@ -455,7 +455,7 @@ impl Reader {
                 }
             }
         }
-        let width = self.width.unwrap_or(self.cells.count);
+        let width = self.dialect.header_width.filter(|_| self.header).or(self.width).unwrap_or(self.cells.count);
         wrong = wrong.or(match self.cells.count.cmp(&width) {
             core::cmp::Ordering::Less => Some(Code::TooFewFields),
             core::cmp::Ordering::Equal => None,

@@ -208,6 +208,8 @@ pub(crate) struct Dialect {
     pub(crate) form: Form,
     /// The number of bytes before the first row.
     pub(crate) before: usize,
+    /// The number of fields in the header, which can differ from that of the rows.
+    pub(crate) header_width: Option<usize>,
     /// The number of metadata fields: after the key for kcat, before it for the console consumer.
     pub(crate) metadata: usize,
     /// Whether record headers precede the key.
@@ -260,6 +262,7 @@ impl From<Form> for Dialect {
         Self {
             form,
             before: 0,
+            header_width: None,
             metadata: 0,
             has_headers: false,
             prints_null: false,

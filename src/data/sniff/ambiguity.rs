@@ -213,6 +213,13 @@ impl Evidence<'_> {
         let keys = table.profiles.get(key as usize)?;
         if let Some(weight) = shape.choice.weight {
             let name = table.reference(weight);
+            // Among dated events, it may be in kilograms.
+            if name.eq_ignore_ascii_case("weight") && table.columns.len() > 2 && table.kinds.contains(&ColumnKind::Time)
+            {
+                return Some(
+                    Warning::new(Kind::WeightAssumed, &name).or("weight", "none").confirmed_by("weight", &name),
+                );
+            }
             let doubt = shape.doubt.as_ref()?;
             return Some(
                 Warning::new(Kind::MaybePartition, &doubt.number).or("partition", &name).confirmed_by("weight", &name),

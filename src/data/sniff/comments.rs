@@ -113,5 +113,5 @@ fn header<'a>(line: &'a [u8], rows: &[Row], comments: Comments) -> Option<&'a [u
     let are_names = names.len() == comments.width
         && !texts().any(String::is_empty)
         && (!texts().any(|name| name.contains(' ')) || texts().any(|name| is_column_name(name)));
-    (are_names && FirstRow::of(&[&[names][..], rows].concat()) == FirstRow::Header).then_some(text)
+    (are_names && FirstRow::above(&names, rows) == FirstRow::Header).then_some(text)
 }

@@ -111,7 +111,8 @@ impl Head {
     /// The length of the first `count` rows, and the number of lines in it that are not blank.
     pub(super) fn first_rows(&self, count: usize, separator: u8) -> (usize, u32) {
         let (mut len, mut rows, mut lines) = (0, 0, 0);
-        for line in self.unfolded().split_inclusive(|byte| *byte == b'\n') {
+        let line_end = if self.unfolded().contains(&b'\n') { b'\n' } else { b'\r' };
+        for line in self.unfolded().split_inclusive(|byte| *byte == line_end) {
             if rows == count {
                 break;
             }

@@ -1,25 +1,27 @@
-//! Whether the first row is a header. It is dropped only on positive evidence.
+//! Finds a table's header. Each column votes on a row, which is dropped only on positive evidence.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeSet, vec::Vec};
 
-use super::profile::{ValueShape, is_index, is_number, mostly_numbers};
+use super::profile::ValueShape;
 use crate::data::{
     model::{
-        Form, Row, Style,
+        Form, Row,
         names::{Meaning, is_column_name, is_value_like},
         values,
     },
     text::is_null,
 };
 
+/// The lead in votes that makes a header certain. Half of it makes one probable.
+const CERTAIN: i32 = 4;
 /// Fewer rows do not show the shape of a column.
 const MIN_ROWS_FOR_SHAPE: usize = 3;
-
 /// Among this many rows, a row of data would have a word that occurs again.
 const MIN_ROWS_FOR_NOVELTY: usize = 20;
+const MAX_TITLES: usize = 20;
 
 /// What the first row is, from certainly data to certainly a header.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum FirstRow {
     Data,
     ProbablyData,
@@ -28,123 +30,115 @@ pub(super) enum FirstRow {
 }
 
 impl FirstRow {
-    pub(super) const fn is_header(self) -> bool {
-        matches!(self, Self::ProbablyHeader | Self::Header)
+    pub(super) fn is_header(self) -> bool {
+        self >= Self::ProbablyHeader
     }
 
-    /// The first rule that applies decides.
     pub(super) fn of(rows: &[Row]) -> Self {
-        let Some((first, rest)) = rows.split_first() else { return Self::Data };
-        let cells: Vec<Cell> =
-            (0..).zip(first).filter_map(|(place, text)| Some(Cell::of(text.as_ref()?, rest, place))).collect();
-        let count = |test: fn(&Cell) -> bool| cells.iter().filter(|cell| test(cell)).count();
-        let any = |test: fn(&Cell) -> bool| count(test) > 0;
-
-        // Spreadsheets save empty columns, and pandas an unnamed index.
-        let may_be_unnamed = |place| values(rest, place).next().is_none() || (place == 0 && is_index(rest, 0));
-        let has_gap = (0..).zip(first).any(|(place, text)| text.is_none() && !may_be_unnamed(place));
-        let (is_table, known) = (first.len() > 1, count(|cell| cell.is_known_name));
-        let (repeats, contrasts) = (any(|cell| cell.repeats), count(|cell| cell.is_word_above_codes));
-        let names_key = cells.iter().any(Cell::names_key);
-        let names_entity = any(|cell| cell.stands_out && matches!(cell.meaning, Meaning::Entity | Meaning::Group));
-        let only_words = !any(|cell| cell.is_value_like);
-        let shows_shapes = rest.len() >= MIN_ROWS_FOR_SHAPE;
-        // `user-1,n/a` above `user-2,5` is a row with a missing number.
-        let lacks_number = (repeats || any(|cell| cell.is_value_like && !cell.is_above_numbers))
-            && !any(|cell| cell.is_above_numbers && cell.meaning != Meaning::Unknown && !cell.text.starts_with('-'))
-            && known == 0;
-        // `api_key` above other words, or `ID` above other country codes.
-        let may_be_key = !is_table && names_key && contrasts == 0 && !any(|cell| cell.text.eq_ignore_ascii_case("key"));
-
-        let rules = [
-            (cells.is_empty(), Self::Data),
-            (
-                has_gap || cells.iter().any(Cell::is_number_or_null),
-                if known > 1 { Self::ProbablyData } else { Self::Data },
-            ),
-            (rest.is_empty(), if known > 1 && known == cells.len() { Self::Header } else { Self::Data }),
-            (known > 0 && first.first() == Some(&None), Self::Header),
-            (
-                is_table && any(|cell| cell.is_above_numbers),
-                if lacks_number { Self::ProbablyData } else { Self::Header },
-            ),
-            (repeats, if names_key || known > 1 { Self::ProbablyData } else { Self::Data }),
-            (may_be_key, Self::ProbablyHeader),
-            (names_key || count(|cell| cell.stands_out) > 1, Self::Header),
-            (contrasts > 0 && (names_entity || is_table && known > 0), Self::Header),
-            (is_table && names_entity && only_words && rest.len() >= MIN_ROWS_FOR_NOVELTY, Self::Header),
-            // The row has another shape than its columns.
-            (
-                shows_shapes
-                    && is_table
-                    && (contrasts > 1 || only_words && (contrasts > 0 || !any(|cell| !cell.differs))),
-                Self::Header,
-            ),
-            (only_words && (names_entity || shows_shapes && contrasts > 0), Self::ProbablyHeader),
-            (any(|cell| cell.stands_out) || contrasts > 0 && rest.len() > 1, Self::ProbablyData),
-        ];
-        rules.into_iter().find(|(applies, _)| *applies).map_or(Self::Data, |(_, first_row)| first_row)
+        rows.split_first().map_or(Self::Data, |(first, body)| Self::above(first, body))
     }
-}
 
-/// A cell of the first row, compared with the rest of its column.
-#[expect(clippy::struct_excessive_bools, reason = "independent findings")]
-struct Cell<'a> {
-    text: &'a str,
-    meaning: Meaning,
-    is_known_name: bool,
-    is_value_like: bool,
-    /// Whether it is a known name, and most values below it are not.
-    stands_out: bool,
-    /// Whether it occurs again in its column.
-    repeats: bool,
-    is_above_numbers: bool,
-    /// As `shipment` is above `SH-40020`.
-    is_word_above_codes: bool,
-    /// Whether the values below it have one shape, and it has another.
-    differs: bool,
-}
-
-impl<'a> Cell<'a> {
-    fn of(text: &'a str, rest: &[Row], place: usize) -> Self {
-        const COMPARED: usize = 20;
-        let (text, below) = (text.trim(), || values(rest, place));
-        let is_known_name = is_column_name(text);
-        let known_below = || below().take(COMPARED).filter(|value| is_column_name(value)).count();
-        // A few odd values do not change what a column is.
-        let is_above_codes = 10 * below().filter(|value| is_value_like(value)).count() > 9 * below().count();
-        Self {
-            text,
-            meaning: Meaning::of(text),
-            is_known_name,
-            is_value_like: is_value_like(text),
-            stands_out: is_known_name && 2 * known_below() < rest.len().min(COMPARED),
-            repeats: below().any(|value| value == text),
-            is_above_numbers: mostly_numbers(rest, place),
-            is_word_above_codes: !is_value_like(text) && is_above_codes,
-            differs: ValueShape::common(rest, place).is_some_and(|shape| shape != ValueShape::of(text)),
+    pub(super) fn above(row: &Row, body: &[Row]) -> Self {
+        if body.is_empty() {
+            return if known(row) > 1 && known(row) == filled(row) { Self::Header } else { Self::Data };
+        }
+        let (mut header, mut data) = (0, 0);
+        for (place, text) in (0..).zip(row).filter_map(|(place, text)| Some((place, text.as_ref()?.trim()))) {
+            let below: Vec<_> = values(body, place).map(|value| value.trim()).collect();
+            let by_values = by_values(text, &below, ValueShape::common(body, place), row.len() > 1);
+            header += by_name(text, &below, row) + by_values.max(0);
+            data -= by_values.min(0);
+        }
+        match header - data {
+            lead if lead >= CERTAIN.max(data) => Self::Header,
+            lead if lead >= CERTAIN / 2 => Self::ProbablyHeader,
+            _ if 2 * header > data => Self::ProbablyData,
+            _ => Self::Data,
         }
     }
+}
 
-    fn names_key(&self) -> bool {
-        self.stands_out && matches!(self.meaning, Meaning::Key | Meaning::Id)
-    }
+fn filled(row: &Row) -> usize {
+    row.iter().flatten().count()
+}
 
-    fn is_number_or_null(&self) -> bool {
-        is_number(self.text.trim_start_matches('-'), Style::default()) || is_null(self.text.as_bytes(), Form::Lines)
+fn known(row: &Row) -> usize {
+    row.iter().flatten().filter(|name| is_column_name(name.trim())).count()
+}
+
+/// The votes of a known name in a header, unless its column is a list of such names.
+fn by_name(text: &str, below: &[&str], row: &Row) -> i32 {
+    let first = &below[..below.len().min(MIN_ROWS_FOR_NOVELTY)];
+    let is_among_names = 2 * first.iter().filter(|value| is_column_name(value)).count() >= first.len().max(1);
+    match Meaning::of(text) {
+        _ if !is_column_name(text) || is_among_names => 0,
+        // Alone, `api_key` or `ID` may be a key.
+        Meaning::Key | Meaning::Id if row.len() > 1 || text.eq_ignore_ascii_case("key") => CERTAIN,
+        Meaning::Entity | Meaning::Group if row.len() > 1 && first.len() == MIN_ROWS_FOR_NOVELTY => CERTAIN,
+        Meaning::Key | Meaning::Id | Meaning::Entity | Meaning::Group => 2,
+        _ => 1 + i32::from(known(row) > 1),
     }
 }
 
-/// The number of title rows above the header: text with empty fields next to it, or the upper row of a two-row header.
-pub(super) fn titles(rows: &[Row], width: usize) -> usize {
-    let is_full = |row: &Row| row.len() == width && row.iter().all(Option::is_some);
-    let is_text = |row: &Row| row.iter().flatten().all(|text: &String| !is_number(text, Style::default()));
-    let count = rows.iter().take_while(|row| width > 1 && row.len() == width && !is_full(row) && is_text(row)).count();
-    let is_named = |rows: &[Row]| rows.first().is_some_and(is_full) && FirstRow::of(rows) == FirstRow::Header;
-    let is_known = |row: &Row| row.iter().flatten().all(|name| is_column_name(name));
-    let has_two_rows = matches!(&rows[count..], [upper, lower, rest @ ..]
-        if width > 1 && is_full(upper) && is_full(lower) && is_text(upper) && !is_known(upper) && is_known(lower)
-            && (0..width).any(|place| mostly_numbers(rest, place)));
-    let count = count + usize::from(has_two_rows);
-    if count > 0 && rows.get(count..).is_some_and(is_named) { count } else { 0 }
+/// Positive if a cell is unlike the values below it, and negative if it is like them. Odd keys are common in a list of one column.
+fn by_values(text: &str, below: &[&str], shape: Option<ValueShape>, is_table: bool) -> i32 {
+    let is_number = |text: &str| ValueShape::of(text) == ValueShape::Number;
+    let is_year = |text: &str| matches!(text.parse(), Ok(1900..2100));
+    let outline = |code: &str| (is_value_like(code), code.replace(char::is_alphanumeric, ""));
+    let has_tenths = |tenths, test: &dyn Fn(&str) -> bool| {
+        10 * below.iter().filter(|value| test(value)).count() > tenths * below.len()
+    };
+    let is_missing = ["n/a", "#n/a", "na", "nan", "-", "?"].contains(&&*text.to_ascii_lowercase());
+    let is_above_numbers = is_table && has_tenths(5, &is_number);
+    let shows_shape = below.len() >= MIN_ROWS_FOR_SHAPE;
+    match text {
+        _ if below.is_empty() || is_table && is_year(text) && !has_tenths(5, &is_year) => 0,
+        _ if is_number(text) || is_null(text.as_bytes(), Form::Lines) => -CERTAIN,
+        _ if is_above_numbers && is_missing => 2 - i32::from(below.contains(&text)),
+        _ if is_above_numbers => CERTAIN,
+        _ if below.contains(&text) => -3,
+        _ if is_value_like(text) && below.iter().any(|value| outline(value) == outline(text)) => -3,
+        // As `shipment` is above `SH-40020`.
+        _ if !is_value_like(text) && has_tenths(9, &is_value_like) => {
+            match (shows_shape || is_column_name(text), is_table) {
+                (true, true) => CERTAIN,
+                (true, false) => 2,
+                (false, _) => i32::from(below.len() > 1),
+            }
+        }
+        _ if !is_table || !shows_shape => 0,
+        // A new value in a column of a few.
+        _ if below.len() >= 10 * BTreeSet::from_iter(below).len() => 2,
+        _ => i32::from(shape.is_some_and(|shape| shape != ValueShape::of(text))),
+    }
+}
+
+/// The index of the header's last row, its `width` names and its certainty. The rows above it are titles.
+pub(super) fn find(rows: &[Row], width: usize) -> Option<(usize, Row, FirstRow)> {
+    let mut counts: Vec<_> = rows.iter().map(filled).filter(|count| *count > 0).collect();
+    counts.sort_unstable();
+    let usual = *counts.get(counts.len() / 2).filter(|_| width > 1)?;
+    let start = rows.iter().take(MAX_TITLES).position(|row| row.len() == width && 2 * filled(row) > usual)?;
+    let vote = |index: usize| {
+        let (mut names, body) = (rows.get(index)?.clone(), &rows[index + 1..]);
+        // R and pandas leave out the name of an index. A trailing separator adds an empty column.
+        let lacks_index = names.len() + 1 == width && values(body, width - 1).next().is_some();
+        names.splice(..0, lacks_index.then_some(None));
+        names.resize(width, None);
+        let (count, vote) = (filled(&names), FirstRow::above(&names, body));
+        let is_whole = !lacks_index && count == filled(&rows[index]) && (count > 1 || known(&names) > 0);
+        let result = if is_whole { vote } else { vote.min(FirstRow::ProbablyHeader) };
+        (result.is_header() && (rows[index].len() == width || count > 1)).then_some((index, names, result))
+    };
+    let is_second_row = |(_, lower, result): &(usize, Row, FirstRow)| {
+        let fills_gaps =
+            lower.iter().zip(&rows[start]).skip(1).any(|(lower, upper)| lower.is_some() && upper.is_none());
+        *result == FirstRow::Header
+            && (fills_gaps || known(lower) == filled(lower) && known(lower) > known(&rows[start]))
+    };
+    let Some((index, lower, result)) = vote(start + 1).filter(is_second_row) else {
+        return vote(start).or_else(|| vote(start.checked_sub(1)?));
+    };
+    let names = lower.into_iter().zip(&rows[start]).map(|(lower, upper)| lower.or_else(|| upper.clone()));
+    Some((index, names.collect(), result))
 }

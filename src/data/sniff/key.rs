@@ -81,6 +81,8 @@ fn rank(form: Form, table: &SampleTable, index: usize) -> Rank {
     let is_constant = is_label || profile.is_constant() && *is_whole;
     // Among unnamed whole numbers, those that repeat may be partitions.
     let is_repeating = table.has_groups(index) && !is_unsuitable && (!name.is_empty() || table.has_readings());
+    // A data frame's index is in any order after a sort or a concatenation.
+    let is_counter = || is_index(rows, index) || index == 0 && profile.is_number && !columns[1].name.is_empty();
 
     let rules = [
         (has_leading_ids || (leads && columns.len() == 2 && !may_be_partition), Rank::Leading),
@@ -89,7 +91,7 @@ fn rank(form: Form, table: &SampleTable, index: usize) -> Rank {
         (is_key_label(name) || follows_label, Rank::Labelled),
         (meaning == Meaning::Key && !is_in_payload(name), Rank::NamedKey),
         (kind == Kind::Measure && is_repeating, Rank::Repeating),
-        (meaning == Meaning::Unnamed && columns.len() > 2 && non_null > 1 && is_index(rows, index), Rank::RowCounter),
+        (meaning == Meaning::Unnamed && columns.len() > 2 && non_null > 1 && is_counter(), Rank::RowCounter),
         (kind > Kind::Category, Rank::Other(kind)),
         (is_unsuitable, Rank::Unsuitable),
         (is_constant && Hint::of(name) <= Hint::Entity, Rank::ConstantId),

@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     head::{FORMAT_ROWS, Head},
-    header::{FirstRow, titles},
+    header::{self, FirstRow},
     sample::Sample,
 };
 use crate::data::{
@@ -55,16 +55,14 @@ impl Layout {
             dialect.changes = changes::detect(&sample.names).filter(|_| !dialect.compact);
             sample = as_changes(head, &dialect, sample, options);
         }
-        let titles = match form {
-            Form::Delimited(separator) if options.header != Some(false) => {
-                let count = titles(&sample.rows, sample.width());
-                let (len, lines) = head.first_rows(count, separator);
-                dialect.before = len;
-                sample.rows.drain(..count);
-                lines
-            }
-            _ => u32::from(dialect.before > 0),
-        };
+        let (mut titles, mut found) = (u32::from(dialect.before > 0), None);
+        if let (Form::Delimited(separator), None | Some(true)) = (form, options.header)
+            && let Some((index, names, first_row)) = header::find(&sample.rows, sample.width())
+        {
+            (dialect.before, titles) = head.first_rows(index, separator);
+            (dialect.header_width, found) = (Some(sample.rows[index].len()), Some(first_row));
+            sample.rows.splice(..=index, [names]);
+        }
         let width = match form {
             _ if form.has_objects() => sample.names.len(),
             Form::Grid => sample.rows.first().map_or(0, Vec::len),
@@ -81,7 +79,6 @@ impl Layout {
             names = access_log::COLUMNS.map(String::from).into();
         }
         // pandas names neither its index nor its counts, so its header is one field short.
-        let mut short = None;
         if let (Form::Spaces | Form::Gaps | Form::CountLast, Some(first)) = (form, rows.first_mut())
             && first.len() + 1 == width
             && options.header != Some(false)
@@ -91,7 +88,7 @@ impl Layout {
             if is_certain || options.header.is_some() || !first.iter().flatten().any(|name| is_value_like(name)) {
                 first
                     .insert(if head.text.first().is_some_and(u8::is_ascii_whitespace) { 0 } else { first.len() }, None);
-                short = Some(if is_certain { FirstRow::Header } else { FirstRow::ProbablyHeader });
+                found = Some(if is_certain { FirstRow::Header } else { FirstRow::ProbablyHeader });
             }
         }
         // Rows that will be rejected say nothing about the columns.
@@ -108,7 +105,7 @@ impl Layout {
                 if [&options.key, &options.weight, &options.partition].into_iter().any(is_named) {
                     FirstRow::Header
                 } else {
-                    short.unwrap_or_else(|| FirstRow::of(&rows))
+                    found.unwrap_or_else(|| FirstRow::of(&rows))
                 }
             }
             None if matches!(form, Form::Record(_))

@@ -36,7 +36,10 @@ pub(super) fn record(lines: &[&[u8]]) -> Option<Separator> {
             (digits > 0 && mark.len() > 1 && mark.ends_with(b" ") && mark.iter().any(|byte| *byte != b' '))
                 .then_some(mark)
         };
-        marks = lines.iter().filter_map(number).collect();
+        // With a header or a third column, `, ` separates the fields of a table.
+        let fields = |line: &[u8]| line.windows(2).filter(|pair| pair == b", ").count() + 1;
+        let is_table = lines.iter().all(|line| fields(line) > 1 + usize::from(number(&lines[0]).is_some()));
+        marks = lines.iter().filter(|_| !is_table).filter_map(number).collect();
     }
     // A key may end with a mark too; what all have in common is the separator.
     let first = marks.first()?;

@@ -37,7 +37,10 @@ pub(super) fn metadata_columns(
     let named = |metadata| {
         let is_one = |place: u32, profile: &Profile| {
             let is_date = || values(rows, place as usize).all(|value| moment(value.as_bytes()).is_some());
-            profile.integers.is_some() || metadata == Metadata::Time && is_date()
+            let integers = values(rows, place as usize).filter_map(|value| whole(value.as_bytes())).count();
+            profile.integers.is_some()
+                || 4 * integers >= 3 * profile.non_null
+                || metadata == Metadata::Time && is_date()
         };
         let found = |(place, column, profile): &(u32, &Column, &Profile)| {
             Metadata::of(&column.name) == Some(metadata) && is_one(*place, profile)
@@ -71,17 +74,15 @@ pub(super) fn metadata_columns(
     // Records have no other numbers, but events do.
     let has_other_numbers =
         others().any(|(place, _, profile)| profile.is_number && place != *partition && Some(place) != time);
-    (offset.is_some() || !is_sorted && !is_scattered && !has_other_numbers).then_some(Sight {
-        key,
-        partition: *partition,
-        offset,
-        time,
-    })
+    let sight = Sight { key, partition: *partition, offset, time };
+    // A few records can be from a topic of 100 partitions. Higher numbers need a partitioner that explains them.
+    let is_low = profile.integers.iter().flatten().all(|number| *number < 100 + 10 * rows.len() as u64);
+    let is_likely = offset.is_some() || !is_sorted && !is_scattered && !has_other_numbers;
+    (is_likely && (is_low || fits_a_partitioner(rows, &sight, 0))).then_some(sight)
 }
 
-/// Whether a client could have put the sampled keys in their partitions, alone or beside a second one. It errs towards yes.
-pub(super) fn fits_a_partitioner(rows: &[Row], sight: &Sight) -> bool {
-    const MIN_PAIRS: usize = 10;
+/// Whether a client could have put the sampled keys in their partitions, alone or beside a second one. Below `min_pairs` it could.
+pub(super) fn fits_a_partitioner(rows: &[Row], sight: &Sight, min_pairs: usize) -> bool {
     const MAX_PAIRS: usize = 100;
     /// A sample may lack the last partitions.
     const MAX_UNSEEN: u32 = 32;
@@ -107,7 +108,7 @@ pub(super) fn fits_a_partitioner(rows: &[Row], sight: &Sight) -> bool {
             })
         })
     };
-    pairs.len() < MIN_PAIRS
+    pairs.len() < min_pairs
         || highest == 0
         || [Format::Text, Format::Json, Format::Integer, Format::Long].iter().any(fits)
 }

@@ -119,12 +119,6 @@ impl Profile {
     }
 }
 
-/// One broken weight does not hide the column.
-pub(super) fn mostly_numbers(rows: &[Row], place: usize) -> bool {
-    let style = style(rows, place, Known::default());
-    2 * values(rows, place).filter(|value| is_number(value, style)).count() > values(rows, place).count()
-}
-
 pub(super) fn is_number(value: &str, style: Style) -> bool {
     !matches!(number::read(value.as_bytes(), style), Err(Code::WeightNotANumber | Code::WeightNegative))
 }

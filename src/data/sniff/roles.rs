@@ -107,7 +107,7 @@ pub(super) fn assign(
     let is_file = matches!(form, Form::Delimited(_) | Form::Json | Form::JsonArray);
     let is_foreign = |sight: &Sight| {
         let has_choice = width > sight.columns().iter().flatten().count() + usize::from(reserved.is_some());
-        is_file && is_key_open && has_choice && !ranking.is_named_key() && !fits_a_partitioner(&table.rows, sight)
+        is_file && is_key_open && has_choice && !ranking.is_named_key() && !fits_a_partitioner(&table.rows, sight, 10)
     };
     let foreign = detected_sight.filter(|sight| options.partition.is_none() && is_foreign(sight));
     let sight = if options.partition.is_some() {
