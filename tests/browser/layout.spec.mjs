@@ -77,8 +77,8 @@ for (const [what, links] of [
       expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1 + rates);
       // These two show a diagram in HTML.
       expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : 1);
-      // Above a view's own controls or a diagnosis, the topic bar takes its 58 px from the chart.
-      const least = name === "records" ? 252 : (rows > 0 && name !== "redis") || link.includes("observed=") ? 340 - 58 : 320;
+      // Above a view's own controls, the topic bar takes its 58 px from the chart. A diagnosis also has its next step open.
+      const least = link.includes("observed=") ? 180 : name === "records" ? 252 : rows > 0 && name !== "redis" ? 340 - 58 : 320;
       for (const { height, bottom } of charts) {
         expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(least - 32 * rates);
         expect.soft(bottom, `bottom: ${link}`).toBeLessThanOrEqual(fold);

@@ -97,7 +97,9 @@ for (const [id, setup] of Object.entries(FIGURES))
       await perform(page, actions);
       const code = await shownCode(page);
       const gallery = readFileSync(new URL('../../www/essay/figures.html', import.meta.url), 'utf8');
-      expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(/<co-partition (.*) style=/.exec(code)[1]);
+      expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(
+        /<co-partition (.*?)( style=.*)?>/.exec(code)[1],
+      );
       if (NEED_ENGINE.includes(id)) expect(code).toMatch(/^<script .*\n<co-partition /);
       else await expectSnippetWorks(page, browser);
     },
@@ -173,7 +175,8 @@ for (const kind of ['copy-element', 'copy-frame', 'download'])
       const saving = kind === 'download' && page.waitForEvent('download');
       const isFramed = kind !== 'copy-element';
       if (isFramed) await iframeAction(page, kind);
-      else await page.getByLabel('Add hover and animation').check();
+      else
+        for (const label of ['Add hover and animation', 'Include a static chart']) await page.getByLabel(label).check();
       await act(page, kind).click();
       const file = await saving;
       if (file) await file.saveAs(info.outputPath(file.suggestedFilename()));
