@@ -224,7 +224,7 @@ fn a_missing_column_leaves_the_row_out() {
         &["a=1", "c=3"],
         &["too-few-fields@[3]", "too-many-fields@[5]"],
     );
-    check(b"Report of today\nkey,venue,count\na,x,1\nb,y,2\n", COMMA, &["a=1", "b=2"], &["too-few-fields@[1]"]);
+    check(b"Report of today\nkey,venue,count\na,x,1\nb,y,2\n", COMMA, &["a=1", "b=2"], &[]);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeSet, vec::Vec};
 
-use super::profile::ValueShape;
+use super::profile::{ValueShape, is_index};
 use crate::data::{
     model::{
         Form, Row,
@@ -42,7 +42,8 @@ impl FirstRow {
         if body.is_empty() {
             return if known(row) > 1 && known(row) == filled(row) { Self::Header } else { Self::Data };
         }
-        let (mut header, mut data) = (0, 0);
+        let has_unnamed_index = row.first() == Some(&None) && is_index(body, 0);
+        let (mut header, mut data) = (CERTAIN * i32::from(has_unnamed_index), 0);
         for (place, text) in (0..).zip(row).filter_map(|(place, text)| Some((place, text.as_ref()?.trim()))) {
             let below: Vec<_> = values(body, place).map(|value| value.trim()).collect();
             let by_values = by_values(text, &below, ValueShape::common(body, place), row.len() > 1);

@@ -73,7 +73,7 @@ fn a_regular_table_is_a_table() {
 fn one_odd_cell_or_name_does_not_decide_a_role() {
     assert!(look(b"key,partition\na,4\nb,n/a\nc,1\nd,1\ne,0\n").sight().is_some());
     assert!(look(b"1|8734|374|p0\n11|2836|572|p1\n102|8815|99|p2\n1003|13631|414|p3\n").sight().is_none());
-    assert_eq!(look(b",Open,Stock\n0,1.5,AA\n1,2.5,AA\n0,3.5,GE\n1,4.5,GE\n").choice.columns[0], 2);
+    assert!(keys(",Open,Stock\n0,1.5,AA\n1,2.5,AA\n0,3.5,GE\n1,4.5,GE\n")[0].contains("AA"));
     let parcels = "customer_id,weight,shipped_at\nc9,2.5,2026-03-01T10:00:00Z\nc8,3.5,2026-03-01T10:01:00Z\n";
     assert_eq!(warning_ids(parcels), ["weight-assumed"]);
     let mut options = Options::default();
