@@ -115,21 +115,8 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
         ),
         Spread::Hot(partitions) => hot(&finding, topic, &partitions),
         Spread::Starved(partitions) => {
-            let most = partitions.iter().filter_map(|index| values[*index]).max().unwrap_or(0);
-            let finding = finding
-                .with_kind(if most == 0 { FindingKind::EmptyPartitions } else { FindingKind::StarvedPartitions })
-                .count("least", most);
-            let finding = finding.count("mean", stats.mean() as u64).numbers("list", &partitions);
-            let has_records = partitions.iter().any(|index| at(&topic.records, *index) > values[*index]);
-            let finding =
-                if metric == Metric::Recent && has_records { finding.worded(Wording::Quiet) } else { finding };
             let has_many_keys = sample.as_ref().is_some_and(|sample| sample.all_keys > FEW_KEYS * stats.count);
-            let causes = match most {
-                _ if has_many_keys => Remark::CausesWithManyKeys,
-                0 => Remark::EmptyCauses,
-                _ => Remark::StarvedCauses,
-            };
-            Outcome::Problem(finding.remark(causes).step(Step::SampleAll), Confidence::Certain)
+            starved(&finding, topic, &partitions, has_many_keys)
         }
         Spread::Even => Outcome::Clear(even(&finding, topic)),
     };
@@ -144,6 +131,23 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             .remark_if(is_lifetime && stats.total > 0, Remark::EndOffsetsIncludeHistory)
             .remark_if(metric == Metric::Bytes, Remark::SizesDependOnRetention)
     }))
+}
+
+fn starved(finding: &Finding, topic: &ObservedTopic, partitions: &[usize], has_many_keys: bool) -> Outcome {
+    let (metric, values) = (topic.metric(), topic.load());
+    let most = partitions.iter().filter_map(|index| values[*index]).max().unwrap_or(0);
+    let finding = finding
+        .with_kind(if most == 0 { FindingKind::EmptyPartitions } else { FindingKind::StarvedPartitions })
+        .count("least", most);
+    let finding = finding.count("mean", Stats::of(values).mean() as u64).numbers("list", partitions);
+    let has_records = partitions.iter().any(|index| at(&topic.records, *index) > values[*index]);
+    let finding = if metric == Metric::Recent && has_records { finding.worded(Wording::Quiet) } else { finding };
+    let causes = match most {
+        _ if has_many_keys => Remark::CausesWithManyKeys,
+        0 => Remark::EmptyCauses,
+        _ => Remark::StarvedCauses,
+    };
+    Outcome::Problem(finding.remark(causes).step(Step::SampleAll), Confidence::Certain)
 }
 
 /// Whether some partitions got nothing between two snapshots although the totals are even, as when sticky producers take turns.
