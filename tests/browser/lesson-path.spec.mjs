@@ -126,3 +126,40 @@ test('a saved lesson opens in the editor, and saves again without loss', async (
   await expect(page.locator('.compose > .issue')).toContainText('JSON');
   expect((await saved()).steps).toEqual([second, { ...first, why: { text: 'So.', change: 2 } }]);
 });
+
+test('a solved puzzle and a typed name are kept, until the lesson starts over', async ({ page }) => {
+  await page.goto('/#v1:lesson=puzzles');
+  const jump = async (step) => {
+    await page.locator('[data-do="jump"]').selectOption(step);
+    await settled(page);
+  };
+  await page.getByLabel('key column').selectOption('customer');
+  await expect(page.getByText('Solved.')).toBeVisible();
+  for (const step of ['2', '1']) await jump(step);
+  await expect(page.getByText('Solved.')).toBeVisible();
+
+  await show(page, 'v1:lesson=partitions&lesson.guess=2');
+  await page.locator('.typed input').fill('budi');
+  await settled(page);
+  await byButton(page);
+  await expect(page.locator('.told')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.typed input')).toHaveValue('budi');
+
+  await jump('13');
+  await expect(page.locator('.lesson .end')).toContainText('Your guess');
+  await page.getByRole('button', { name: 'Start over' }).click();
+  await jump('13');
+  await expect(page.locator('.lesson .end')).not.toContainText('Your guess');
+});
+
+test('the editor refuses choices of which none is correct', async ({ page }) => {
+  await page.goto('/#v1:lesson=new');
+  await page.getByText('More options').click();
+  await page.getByLabel('Answer choices').fill('None\nOne');
+  await page.getByRole('button', { name: 'Start lesson' }).click();
+  await expect(page.getByText('No choice matches the answer, 1 of 10.')).toBeVisible();
+  await page.getByLabel('Answer choices').fill('0 = None\n1 = One');
+  await page.keyboard.press('Tab');
+  await expect(page.getByText('No choice matches')).toBeHidden();
+});

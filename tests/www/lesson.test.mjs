@@ -320,3 +320,10 @@ test("the join is repaired by its three stored changes, and by no two of them", 
     assert.deepEqual([isSolved(puzzle, report, tried, link), report.alignment.keysTogether === 1000], [omitted < 0, omitted < 0]);
   }
 });
+
+test("a question about one topic's load is not explained by the other topic", () => {
+  const link = "v1:origin=own&rows=kopi,50;teh,30;gula,15;susu,5&panel=load";
+  const { why } = english.open(ownStep({ link, figure: "load.a.busiestShare" })).answer;
+  assert.deepEqual(why, []);
+  assert.notDeepEqual(english.open(ownStep({ link: `${link}&topics=1`, figure: "load.a.busiestShare" })).answer.why, []);
+});

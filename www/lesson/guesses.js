@@ -6,6 +6,8 @@ export class Guesses {
   #isStored;
   /** @type {Record<number, number>} */
   #byStep = {};
+  /** A puzzle's settings or a typed name by step, which are not stored. @type {Map<number, {change: number, scenario: string}>} */
+  entered = new Map();
 
   /** @param {string} lesson identifies it @param {boolean} isStored */
   constructor(lesson, isStored) {
@@ -26,7 +28,17 @@ export class Guesses {
 
   /** @param {number} step @param {number} guess */
   set(step, guess) {
-    this.#byStep[step] = guess;
+    this.#store({ ...this.#byStep, [step]: guess });
+  }
+
+  clear() {
+    this.entered.clear();
+    this.#store({});
+  }
+
+  /** @param {Record<number, number>} byStep */
+  #store(byStep) {
+    this.#byStep = byStep;
     try {
       if (this.#isStored) sessionStorage.setItem(KEY, JSON.stringify({ lesson: this.lesson, byStep: this.#byStep }));
     } catch {

@@ -284,12 +284,16 @@ export class Lesson {
     const shown = place.step === this.#place.step ? this.#shown : null;
     const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
     const { current, start } = evaluateStep(step, linkOf(place, scenario, ''), this.engine);
-    this.#change({ ...place, change: current?.change ?? 0 }, current?.scenario ?? start);
+    const entered = this.#guesses.entered.get(place.step);
+    const isReturning = !shown || (!step.puzzle && shown.current?.page);
+    if (entered && isReturning && current?.isAnswer) this.#change({ ...place, change: entered.change }, entered.scenario);
+    else this.#change({ ...place, change: current?.change ?? 0 }, current?.scenario ?? start);
   }
 
-  /** Another setting of a puzzle. A hand that turns it through many values makes one entry of the history. @param {string} scenario */
-  try(scenario) {
-    this.#change(this.#place, scenario, 'lesson.setting');
+  /** Another setting of a puzzle, or a typed name. A hand that turns it through many values makes one entry of the history. @param {string} scenario */
+  try(scenario, change = this.#place.change) {
+    this.#guesses.entered.set(this.#place.step, { change, scenario });
+    this.#change({ ...this.#place, change }, scenario, 'lesson.setting');
   }
 
   /** Keeps the text of a lesson that is being written. @param {string} own */
@@ -380,7 +384,10 @@ export class Lesson {
       step: () => this.#nextStep(),
       open: () => this.go(this.#answered(Number(pressed?.dataset.step))),
       own: () => this.#context.startOver(),
-      first: () => this.go(START),
+      first: () => {
+        this.#guesses.clear();
+        this.go(START);
+      },
       present: () => this.present(),
       close: () => this.close(),
       print: () => print(),
@@ -402,6 +409,6 @@ export class Lesson {
     const text = input.value.trim();
     const start = this.#shown?.start ?? 'v1:';
     const scenario = text === '' ? start : `${start}&${linkField(field, text)}`;
-    this.#change({ ...this.#place, change: text === '' ? 0 : change }, scenario, 'lesson.setting');
+    this.try(scenario, text === '' ? 0 : change);
   }
 }

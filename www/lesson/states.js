@@ -224,7 +224,9 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
   const lacksPairs = known?.literalKeys === false && report.settings.literalKeys;
   if (!step.shows && (isOtherPanel || lacksPairs || known?.statedBy?.includes(report.answer.id)))
     return say(lead, rest);
-  const isExplained = !known || step.shows || known.explainedBy?.includes(report.answer.id);
+  // Load's headline is about the hotter topic.
+  const isOtherTopic = /^load\.[ab]\./.test(path) && !path.startsWith(`load.${report.load.of}.`);
+  const isExplained = !isOtherTopic && (!known || step.shows || known.explainedBy?.includes(report.answer.id));
   return say(
     [words.text(`lesson.answer.${known?.id ?? 'other'}`, { value })],
     isExplained ? [...lead, ' ', ...rest] : [],

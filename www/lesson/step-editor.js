@@ -245,7 +245,12 @@ export class StepEditor {
     this.#showProof(evaluated);
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
-    for (const name of LISTS) this.#fields[name].update(say(name), [step[name] ?? []].flat().join('\n'), issueOf(name));
+    const lacksCorrect = !issue && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);
+    const guessIssue = lacksCorrect ? say('noneCorrect', { value: answer || String(value.value) }) : '';
+    for (const name of LISTS) {
+      const text = [step[name] ?? []].flat().join('\n');
+      this.#fields[name].update(say(name), text, issueOf(name) || (name === 'guesses' ? guessIssue : ''));
+    }
     for (const name of EXPLANATIONS) this.#fields[name].update(say(name), textIn(step[name]), '');
     const [up, down] = this.#moves;
     [up.hidden, down.hidden] = [number === 1, number === count];
