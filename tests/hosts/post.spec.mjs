@@ -9,7 +9,11 @@ import { serve } from './server.mjs';
 
 const ELEVENTY = resolve('target/hosts/projects/eleventy/node_modules/@11ty/eleventy/cmd.cjs');
 const GENERATORS = {
-  hugo: { posts: 'content/posts', base: '/hugo', build: ['hugo', '--quiet', '--destination', '_site/hugo'] },
+  hugo: {
+    posts: 'content/posts',
+    base: '/hugo',
+    build: ['hugo', '--quiet', '--minify', '--destination', '_site/hugo'],
+  },
   eleventy: { posts: 'posts', base: '', build: [process.execPath, ELEVENTY, '--quiet'] },
 };
 

@@ -33,7 +33,8 @@ export function formOf({ controls, isCompact, hasCaption, isStatic }) {
 /** @param {Element} host */
 export const formIn = (host) =>
   formOf({
-    controls: host.getAttribute('controls'),
+    // `controls` is a boolean attribute of <video>, so minifiers remove its value.
+    controls: host.getAttribute(host.getAttribute('controls') === '' ? 'data-controls' : 'controls'),
     isCompact: host.hasAttribute('compact'),
     hasCaption: host.hasAttribute('caption'),
     isStatic: host.hasAttribute('static'),

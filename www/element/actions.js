@@ -260,7 +260,8 @@ export function actionsOf(controller) {
       if (!session.engine || session.isLost) return null;
       const separate = new session.engine.Session();
       const view = separate.evaluate(link, 1);
-      const answer = { report: view.shownReport(), said: view.say(session.speech.language) };
+      const { language } = session.speech;
+      const answer = { report: view.shownReport(), said: view.say(language), canTag: !view.tagTarget(language).note };
       view.free();
       separate.free();
       return answer;
@@ -269,7 +270,8 @@ export function actionsOf(controller) {
     peek(link) {
       const view = session.viewOf(link);
       if (!view) throw new Error('the engine was restarted');
-      const answer = { report: view.shownReport(), said: view.say(session.speech.language) };
+      const { language } = session.speech;
+      const answer = { report: view.shownReport(), said: view.say(language), canTag: !view.tagTarget(language).note };
       view.free();
       return answer;
     },

@@ -63,7 +63,7 @@ function fromAttributes(attributes, known) {
   if (!isVersioned(link) && !isPreset(link, known)) return null;
   const overrides = OVERRIDES.flatMap((name) => (attributes[name] ? [linkField(name, attributes[name])] : []));
   const size = 'compact' in attributes ? ('caption' in attributes ? 'captioned' : 'compact') : 'standard';
-  const { controls = '', heading } = attributes;
+  const [controls, { heading }] = [attributes.controls || attributes['data-controls'] || '', attributes];
   return { link: [link, ...overrides].join('&'), figure: { size, controls, ...(heading && { heading }) } };
 }
 

@@ -51,8 +51,8 @@ export function presetPage(link, presets) {
   return preset ? `${pages}${preset.id}/` : null;
 }
 
-/** The element with a static figure inside. @param {string} link @param {Record<string, string>} attributes @param {string} figure */
-export const figureCode = (link, attributes, figure) => `<co-partition link="${html(link)}"${attributesCode(attributes)}>\n${figure}</co-partition>\n`;
+/** The element with a static figure inside. `data-controls` survives a minifier. @param {string} link @param {Record<string, string>} attributes @param {string} figure */
+export const figureCode = (link, attributes, figure) => `<co-partition link="${html(link)}"${attributesCode({ ...attributes, ...(attributes.controls && { 'data-controls': attributes.controls }) })}>\n${figure}</co-partition>\n`;
 
 /** A figure's result as its only fallback. @param {string} result */
 export const resultCode = (result) => `<p>${html(result)}</p>\n`;

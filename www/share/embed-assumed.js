@@ -4,7 +4,7 @@ import { listOf, linkField, topicOf } from '../base/fields.js';
 import { topicById } from '../base/counts.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
-/** Evaluates a link over the scenario's keys. @typedef {(link: string) => {report: Report, said: import('../base/engine.js').Said}} Peek */
+/** Evaluates a link over the scenario's keys. @typedef {(link: string) => {report: Report, said: import('../base/engine.js').Said, canTag: boolean}} Peek */
 
 /** The link fields that turn these assumed fields into given ones. A default counts as given once it is spelled out. @param {string[]} confirmed @param {Report} report */
 function confirmingFields(confirmed, { settings, topics, link }) {

@@ -45,7 +45,7 @@ export class OneControl {
     const { report, words } = now;
     const isComparing = report.settings.panel === 'load' && report.settings.candidates && !report.observed?.shown;
     this.#readColumns = isComparing ? stage.columnReader() : null;
-    const offered = controlChoices(report);
+    const offered = controlChoices(report).filter((field) => field !== 'redis.tags' || stage.peek(report.link).canTag);
     // It is not preselected, since it publishes further columns.
     if (this.#readColumns) offered.splice(1, 0, `${report.load.of}.key`);
     // Several controls stay together, as one choice.

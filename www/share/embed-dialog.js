@@ -5,6 +5,8 @@ import { choices, engine } from '../base/engine.js';
 import { replaceFields, splitLink, valueOf, withoutFields } from '../base/fields.js';
 import { CAPTIONED, PLAYGROUND, roomOf } from '../base/heights.js';
 import { toFragment } from '../base/link.js';
+import { withGuessedReading } from '../state/prefixes.js';
+import { linkOf, withFields } from '../state/scenario.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
 import { el, setText } from '../ui/dom.js';
@@ -53,6 +55,7 @@ export class EmbedDialog {
   #kept;
   #form = el('div', { class: 'embed-form' });
   #folderField;
+  #hugoHint = el('p', { class: 'hint' });
   #site;
   /** The site, if readers can reach it. */
   #publicSite;
@@ -151,7 +154,9 @@ export class EmbedDialog {
   /** @param {string} panel @param {import('../base/engine.js').Choices} offered */
   #showForm(panel, offered) {
     const page = this.#stage.shown();
-    const link = replaceFields(page.report.link, [`panel=${panel}`]);
+    const { scenario } = page.state;
+    // Typed ids get their prefixes, as they do when the page opens Redis.
+    const link = linkOf(withGuessedReading(scenario, withFields(scenario, [['panel', panel]]), page.can));
     this.#shown = panel === page.report.settings.panel ? page : { ...page, ...this.#stage.peek(link), preset: null };
     const change = () => this.#choose(form.chosen());
     const form = embedForm(this.#stage, this.#shown, this.#kept, offered, change, this.#closed.signal);
@@ -211,6 +216,7 @@ export class EmbedDialog {
       'div',
       { class: 'embed-options' },
       this.#choice('embed.place', ['html', 'mdx', 'images', 'iframes'], this.#kept.place, setPlace),
+      this.#hugoHint,
       hasPanels ? choiceRow(words, 'embed.panel', panels, panel, setPanel, this.#closed.signal, 'tabs') : '',
       this.#form,
       this.#issue,
@@ -239,6 +245,8 @@ export class EmbedDialog {
     this.#actions.dataset.place = this.#kept.place;
     this.#image.replaceChildren();
     this.#folderField.hidden = !this.#isLive;
+    this.#hugoHint.hidden = this.#kept.place !== 'html';
+    setText(this.#hugoHint, this.#shown.words.text('embed.hugo'));
     if (this.#kept.place === 'images') this.#showImage();
     else if (this.#kept.place === 'mdx') this.#actions.replaceChildren(...this.#forMdx());
     else this.#actions.replaceChildren(...(this.#kept.place === 'html' ? this.#forHtml() : this.#forIframes()));

@@ -118,6 +118,7 @@ impl Order {
             caption.then_some(("caption", "")),
             caption.then_some(("legend", "")),
             self.title.as_deref().map(|title| ("heading", title)),
+            self.controls.as_deref().map(|controls| ("data-controls", controls)),
         ];
         let set = set.into_iter().flatten().map(|(name, value)| format!(" {name}=\"{}\"", escape(value)));
         [format!("<co-partition{}>\n", set.collect::<String>()), "</co-partition>\n".into()]

@@ -242,7 +242,7 @@ fn no_script_writes_every_state_or_says_why_not() {
     let text = snippet("b=6|8|12").unwrap().text;
     assert_eq!(
         tags(&text)[0],
-        r#"co-partition preset="six-against-eight" controls="b=6|8|12" compact="" caption="" legend="""#
+        r#"co-partition preset="six-against-eight" controls="b=6|8|12" compact="" caption="" legend="" data-controls="b=6|8|12""#
     );
     assert_eq!(text.matches("<figcaption").count(), 3);
     assert!(snippet("yours").is_err_and(|error| error.to_string().contains("--no-script")));
