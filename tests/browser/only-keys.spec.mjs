@@ -1,7 +1,7 @@
 // Input changes only the keys. tests/www/input.test.mjs has the rules; these are their controls.
 
 import { article } from './article.mjs';
-import { axe, expect, open, panel, paste, sentence, test } from './support.mjs';
+import { act, axe, expect, menu, open, panel, paste, sentence, settled, test } from './support.mjs';
 
 const input = (page) => page.getByRole('textbox', { name: /^(Find or add|Type) a key/ });
 const linkOf = (page) => page.locator('co-partition').evaluate((element) => element.link);
@@ -70,4 +70,49 @@ test('the switch rewrites a command whose keys are not listed, and back', async 
   await page.getByRole('switch').click();
   await expect(command).toHaveValue('MSET cart:7 full user:7 ann');
   expect(await linkOf(page)).toContain('rows=mango;kiwi');
+});
+
+test('a line that was cut at a comma or left out can become one key', async ({ page }) => {
+  await article(page, { figure: '<co-partition controls data-controls="playground"></co-partition>' });
+  const whole = page.getByRole('button', { name: 'Use the whole line as the key' });
+  for (const key of ['1,000', 'Main Street, 24', '38.72,-9.14', '{"id":42}']) {
+    await type(page, key);
+    await whole.click();
+    await expect(sentence(page)).toContainText(`${key} goes`);
+    await expect(page.getByText(/left out|Line \d/)).toBeHidden();
+  }
+  for (const line of ['acme,70', '{"password":"x"}']) {
+    await type(page, line);
+    await settled(page);
+    await expect(whole).toBeHidden();
+  }
+});
+
+test('a paste says that it takes a pattern or share literally, or replaces typed keys', async ({ page }) => {
+  await open(page, '', false);
+  for (const line of ['globex,40%', 't-<1..500>']) {
+    await paste(page, `maple\nbirch\noak\n${line}\n`);
+    await expect(page.getByText(`“${line}” was read as one literal key.`)).toBeVisible();
+  }
+  await paste(page, 'order_id,tenant,country\no1,acme,de\no2,acme,fr\no3,initech,de\n');
+  await expect(page.getByText('This replaced your keys.')).toBeVisible();
+});
+
+test('the embed dialog offers hash tags only where they change something', async ({ page }) => {
+  await open(page, '', false);
+  await paste(page, 'lisbon\nporto\n');
+  const dialog = page.getByRole('dialog');
+  const embedRedis = async () => {
+    await menu(page, 'share');
+    await act(page, 'embed').click();
+    await dialog.getByRole('button', { name: 'Redis', exact: true }).click();
+  };
+  await embedRedis();
+  await dialog.getByRole('button', { name: 'on', exact: true }).click();
+  await expect(dialog.locator('.result')).toContainText('2 of 2 pairs');
+  await page.keyboard.press('Escape');
+  await panel(page, 'redis');
+  await page.getByRole('button', { name: 'Use my keys as typed' }).click();
+  await embedRedis();
+  await expect(dialog.getByRole('radio', { name: 'Number of masters' })).toBeChecked();
 });

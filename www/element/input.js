@@ -4,17 +4,28 @@ import { bytesOf } from '../base/fields.js';
 import { hasColumns, isTable } from '../base/table.js';
 import { decide } from '../state/decide.js';
 import { typedKeys } from '../state/scenario.js';
+import { PAINT } from './loop.js';
 
 /** @typedef {import('../state/decide.js').Input} Input */
 /** @typedef {import('../state/decide.js').Decision} Decision */
 
 const LINE_FEED = 10;
+/** A line with a pattern or a share. */
+const DESCRIBING = /^.{0,80}(<(uuid|\d+\.\.\d+)>.{0,80}|, *[\d.]+%)$/m;
 
 /**
  * @param {import('./controller.js').Controller} controller
  * @param {(action: import('../state/state.js').Action, ...fields: string[]) => void} send
  */
-export function inputActions({ host, store, session, evaluator }, send) {
+export function inputActions(controller, send) {
+  const { host, store, session, evaluator } = controller;
+
+  /** @param {string} id of a message */
+  function notify(id, values = {}) {
+    controller.notice = session.words?.text(id, values) ?? '';
+    controller.loop.ask(PAINT);
+  }
+
   /** What input would do to the scenario on the screen. @param {Input} input */
   function decideNow(input) {
     const { scenario, can } = store;
@@ -48,19 +59,26 @@ export function inputActions({ host, store, session, evaluator }, send) {
    * @param {Input} input @param {{earlier?: Uint8Array | null, field?: string}} [options] `field` is for `cp-change`
    */
   function take(input, { earlier, field = 'rows' } = {}) {
-    const { view } = evaluator.current();
+    const { report, view } = evaluator.current();
     const decision = decideNow(input);
     const added = input.kind === 'recording' ? undefined : input.bytes;
     const isSameList = !added && decision.effect === 'add' && !view.commandRows();
     const first = isSameList ? null : (decision.effect === 'add' && earlier) || remaining(decision);
     const keys = first && joined(first, added ?? new Uint8Array());
+    const hadOwnKeys = !store.scenario.example && report.keys.distinct > 0;
     send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
+    if (hadOwnKeys && decision.effect === 'replace' && !input.asked && !input.isFile) notify('page.replaced');
     return decision.effect === 'replace' ? null : first;
   }
 
   return {
     decide: decideNow,
     take,
+    /** Says so if a pasted list has a pattern or share, which it takes literally. @param {string} list */
+    noteLiteral(list) {
+      const [line] = DESCRIBING.exec(list) ?? [];
+      if (line) notify('page.literal', { line });
+    },
     /** Removes an example's keys, as an empty list does. */
     keepTyped: () => take({ kind: 'list' }, { field: 'link' }),
     /** The line that was last added as a key; empty unless the keys are typed lines. */

@@ -19,9 +19,11 @@ export class Notice {
   update({ state, report, words, notice, issue }, frame, maxLinkRows) {
     const visible = (/** @type {string} */ selector) =>
       [...frame.querySelectorAll(selector)].filter((one) => one !== this.element && !one.closest(CLOSED));
-    // A list that was typed into the input has no line number, and the input offers to split it.
+    // A line that was typed into the input has no line number, and the input offers its other reading.
     const hasTypedList = state.scenario.typed.some((line) => line.includes(','));
-    const shown = report.issues.filter(({ code }) => !(hasTypedList && code === 'comma-in-key'));
+    const shown = report.issues.filter(
+      ({ code }) => !(hasTypedList && ['comma-in-key', 'weight-negative'].includes(code)),
+    );
     const issues = [...new Set(shown.map(({ field }) => field))].flatMap((field) => {
       const text = issue(field);
       if (visible('.issue').some(({ textContent }) => textContent?.includes(text))) return [];

@@ -5,6 +5,7 @@ import { hasColumns } from '../base/table.js';
 import { IssueText } from '../ui/controls.js';
 import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
+import { Correction } from './correction.js';
 import { isDescribed } from './describe.js';
 import { classify, enter, enterAll, hintOf, retype } from './enter.js';
 import { FEW, totalOf } from './listing.js';
@@ -29,9 +30,7 @@ export class Entry {
   #places = new PlaceCells(this.#partitions);
   #choose;
   #split;
-  #trim;
-  #spaceNote = el('span', { role: 'status' });
-  #space = el('p', { class: 'space-note', hidden: true }, this.#spaceNote);
+  #correction;
   #offer;
   #issue = new IssueText();
   /** What the list last found. @type {import('./listing.js').Listing | null} */
@@ -55,8 +54,7 @@ export class Entry {
     this.imports = imports;
     this.#choose = button('link', 'file', () => this.chooseFile(), signal);
     this.#split = button('plain', 'split', () => this.#correct(this.#listed), signal);
-    this.#trim = button('link under', 'trim', () => this.#correct([this.#trimmed]), signal);
-    this.#space.append(' ', this.#trim);
+    this.#correction = new Correction(actions, (line) => this.#correct([line]), signal);
     const type = (/** @type {string} */ text) => {
       this.input.value = text;
       this.input.focus();
@@ -73,7 +71,15 @@ export class Entry {
       ...this.#offer.elements,
       this.#file,
     );
-    this.element = el('div', { class: 'entry' }, form, this.#issue.element, this.#split, this.#space, imports.summary);
+    this.element = el(
+      'div',
+      { class: 'entry' },
+      form,
+      this.#issue.element,
+      this.#split,
+      this.#correction.element,
+      imports.summary,
+    );
 
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
@@ -236,17 +242,12 @@ export class Entry {
     return keys.length > 0 && classify(this.#actions, line).kind === 'key' ? keys : [];
   }
 
-  /** The line that was just added, without the spaces around its key; empty if it has none. */
-  get #trimmed() {
-    const line = this.input.value ? '' : this.#actions.lastTyped();
-    const key = this.#actions.parseLine(line)?.key ?? '';
-    return key === key.trim() || this.#listed.length > 0 ? '' : line.replace(key, () => key.trim());
-  }
-
   /** Enters these lines instead of the one that is being typed, or was just added. @param {string[]} lines */
   #correct(lines) {
     (this.input.value === '' ? retype : enterAll)(this.#actions, lines);
-    this.clear();
+    this.input.value = '';
+    // A playground then drops its note about a line that was left out.
+    this.input.dispatchEvent(new Event('input'));
     this.input.focus();
   }
 
@@ -307,8 +308,6 @@ export class Entry {
     const n = this.#listed.length;
     this.#split.hidden = n === 0;
     setText(this.#split, words.text('page.split', { n }));
-    this.#space.hidden = this.#trimmed === '';
-    setText(this.#spaceNote, this.#space.hidden ? '' : words.text('page.space'));
-    setText(this.#trim, words.text('page.trim'));
+    this.#correction.update(this.input.value, words);
   }
 }

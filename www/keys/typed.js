@@ -38,7 +38,7 @@ export function listedKeys(line) {
     .split(/[,;]/)
     .map((key) => key.trim())
     .filter(Boolean);
-  const hasWeight = keys.length === 2 && /, *[\d.]+ *$/.test(line);
+  const hasWeight = keys.length === 2 && /, *-?[\d.]+ *$/.test(line);
   const isList = keys.length > 1 && !hasWeight && !/["[\]=]|\('/.test(line) && !keys.some(isNoListItem);
   return isList ? keys : [];
 }
