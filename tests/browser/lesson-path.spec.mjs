@@ -163,3 +163,11 @@ test('the editor refuses choices of which none is correct', async ({ page }) => 
   await page.keyboard.press('Tab');
   await expect(page.getByText('No choice matches')).toBeHidden();
 });
+
+test('a lesson does not start while a change in the chart is undecided', async ({ page }) => {
+  await page.goto('/#v1:lesson=new');
+  await page.locator('.compose input[data-field="b"]').fill('6');
+  await expect(page.getByText('not in the lesson yet')).toBeVisible();
+  await page.getByRole('button', { name: 'Start lesson' }).click();
+  await expect(page.getByRole('button', { name: 'Add as a change to try' })).toBeFocused();
+});

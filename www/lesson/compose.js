@@ -188,7 +188,7 @@ export class Composer {
   #isValid() {
     this.#isSubmitted = true;
     this.#render();
-    const invalid = /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid]'));
+    const invalid = /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid], .pending button'));
     invalid?.focus();
     return invalid === null && flaws(this.#draft).length === 0;
   }

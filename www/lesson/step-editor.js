@@ -158,6 +158,7 @@ export class StepEditor {
     };
     this.#pending.replaceChildren(
       el('b', {}, this.#describe(fields, report)),
+      el('p', { class: 'issue' }, say('pending')),
       action(() => keep({ changes: [...(step.changes ?? []), change] }), say('addChange'), true),
       action(() => keep({ link: withFields(step.link, change) }), say('startHere')),
     );
