@@ -133,7 +133,7 @@ impl Gatherer {
         if let ([column], true) = (chosen, shape.is_table) {
             let is_guess = shape.is_key_guessed && Some(column) == key;
             let is_not_id = shape.ids.get(*column as usize) == Some(&false);
-            picker.table.column_notes = ColumnNotes { is_guess, is_not_id, is_incomplete: false };
+            picker.table.column_notes = ColumnNotes { is_guess, is_not_id, ..ColumnNotes::default() };
         }
         (1..=shape.titles).for_each(|line| picker.pass(line));
         match shape.form {
@@ -231,6 +231,7 @@ impl Gatherer {
         }
         let (mut table, seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
         table.column_notes.is_incomplete = table.notes.iter().any(|note| note.code == Code::TableFull);
+        table.column_notes.has_rejected_rows = table.rows_unread > 0;
         table.empty_lines = self.reader.empty_lines();
         let (key, format) = match self.picker.binary_key {
             Some(key) if self.decodes_longs && table.has_longs(key) => (key, Format::Long),

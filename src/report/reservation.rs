@@ -22,6 +22,8 @@ const KEYLESS: f64 = 0.2;
 pub(crate) enum Reservation {
     /// A key format rejects keys, which no load includes.
     SkippedKeys,
+    /// The file reader rejected rows, of which one may be a hot key.
+    RejectedRows,
     /// The keys are days, hours or minutes.
     KeyedByTime(TopicId),
     MostlyKeyless(TopicId),
@@ -51,6 +53,7 @@ impl Report {
         let is_clear = panel::computed_answer(self, panel).severity() == Tone::Good;
         let has_join = self.settings.is_joined_by_key();
         let skipped = (is_clear && self.keys.skipped_keys() > 0).then_some(Reservation::SkippedKeys);
+        let skipped = skipped.or((is_clear && self.load.has_rejected_rows).then_some(Reservation::RejectedRows));
         match panel {
             Panel::Load => skipped.or_else(|| self.about_load()),
             Panel::Consumers => match panel::consumers::answer(self) {
@@ -92,6 +95,7 @@ impl Report {
     pub(crate) fn reservation_about_column(&self, candidate: &KeyCandidate) -> Option<Reservation> {
         let skipped = candidate.load.traits.has_skipped_keys.then_some(Reservation::SkippedKeys);
         skipped
+            .or(self.load.has_rejected_rows.then_some(Reservation::RejectedRows))
             .or_else(|| candidate.load.reservation(TopicId::named(self.load.of)))
             .filter(|_| candidate.is_hot != Some(true))
     }

@@ -15,6 +15,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         Reservation::MostlyKeyless(_) => "reserved.keyless",
         Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers => "reserved.uneven",
         Reservation::SkippedKeys
+        | Reservation::RejectedRows
         | Reservation::UncheckedTopic(_)
         | Reservation::UncountedRecords
         | Reservation::OtherHotKeys => "reserved.partly",
@@ -58,6 +59,7 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
         }
         Reservation::SkippedKeys => (voice.count_if_any("reserved.skipped", report.keys.skipped_keys()), plain.lead),
+        Reservation::RejectedRows => (voice.message("reserved.rejected"), plain.lead),
         Reservation::UncheckedTopic(topic) => {
             let name = voice.shorten(report.topic_summary(topic).name);
             (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)

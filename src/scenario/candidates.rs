@@ -17,6 +17,7 @@ pub(super) struct Others {
 
 /// What the file reader found out about a table's key column. It is the last byte of an encoded table, unless it is zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent bits of one byte")]
 pub(crate) struct ColumnNotes {
     /// Neither the user, the format nor its name made it the key.
     pub is_guess: bool,
@@ -24,6 +25,8 @@ pub(crate) struct ColumnNotes {
     pub is_not_id: bool,
     /// Rows were rejected at the memory limit.
     pub is_incomplete: bool,
+    /// Rows were rejected for any reason.
+    pub has_rejected_rows: bool,
 }
 
 impl ColumnNotes {
@@ -33,15 +36,19 @@ impl ColumnNotes {
 
     #[cfg(feature = "data")]
     pub fn to_byte(self) -> u8 {
-        u8::from(self.is_guess) | u8::from(self.is_not_id) << 1 | u8::from(self.is_incomplete) << 2
+        u8::from(self.is_guess)
+            | u8::from(self.is_not_id) << 1
+            | u8::from(self.is_incomplete) << 2
+            | u8::from(self.has_rejected_rows) << 3
     }
 
     /// `None` if it is no encoding of any notes.
     pub fn from_byte(byte: u8) -> Option<Self> {
-        (1..8).contains(&byte).then_some(Self {
+        (1..16).contains(&byte).then_some(Self {
             is_guess: byte & 1 != 0,
             is_not_id: byte & 2 != 0,
             is_incomplete: byte & 4 != 0,
+            has_rejected_rows: byte & 8 != 0,
         })
     }
 }

@@ -23,8 +23,16 @@ pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[S
     let others: Vec<_> = others.iter().filter_map(|other| split(other)).collect();
     let [min_before, min_after] = [before, after].map(|side| columns(side).min(1));
     let available = max_columns.checked_sub("{}".len()).filter(|available| *available > min_before + min_after)?;
-    let tag_room = columns(tag).min(available - min_before - min_after);
-    let spare = available - tag_room;
+    let fit = |part: usize, room: usize| {
+        let label = distinct::shorten(own[part], others.iter().map(|other| other[part]), room);
+        cut(&label, room)
+    };
+    let min_sides = min_before + min_after;
+    // A tag that is cut anyway leaves room for the sides, which tell its keys apart.
+    let sides =
+        if columns(tag) + min_sides > available { (columns(before) + columns(after)).min(available / 2) } else { 0 };
+    let short_tag = fit(1, available - sides.max(min_sides));
+    let spare = available - columns(&short_tag);
     let differs = |part: usize| others.iter().any(|other| other[1] == tag && other[part] != own[part]);
     let wanted_after = match (differs(0), differs(2)) {
         (true, false) => min_after,
@@ -32,11 +40,7 @@ pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[S
         _ => (spare / 2).max(min_after),
     };
     let after_room = wanted_after.max(spare.saturating_sub(columns(before))).min(columns(after));
-    let fit = |part: usize, room: usize| {
-        let label = distinct::shorten(own[part], others.iter().map(|other| other[part]), room);
-        cut(&label, room)
-    };
-    Some([format!("{}{{", fit(0, spare - after_room)), fit(1, tag_room), format!("}}{}", fit(2, after_room))])
+    Some([format!("{}{{", fit(0, spare - after_room)), short_tag, format!("}}{}", fit(2, after_room))])
 }
 
 /// Like [`distinct::shorten`], for a key that may have a tag.
@@ -70,6 +74,7 @@ mod tests {
             }
         }
         assert_eq!(parts(keys[0], &keys[..2], 11).unwrap().concat(), "…{u17}:cart");
+        assert_eq!(parts("cart:{550e8400-e29b-41d4-a716-446655440000}", &[], 14).unwrap()[0], "cart:{");
         assert_eq!(parts(r"cart:\u{202e}:17", &[], 11), None);
     }
 }

@@ -75,7 +75,7 @@ test('the switch rewrites a command whose keys are not listed, and back', async 
 test('a line that was cut at a comma or left out can become one key', async ({ page }) => {
   await article(page, { figure: '<co-partition controls data-controls="playground"></co-partition>' });
   const whole = page.getByRole('button', { name: 'Use the whole line as the key' });
-  for (const key of ['1,000', 'Main Street, 24', '38.72,-9.14', '{"id":42}']) {
+  for (const key of ['1,000', 'Main Street, 24', '38.72,-9.14', '"hi"', '{"id":42}']) {
     await type(page, key);
     await whole.click();
     await expect(sentence(page)).toContainText(`${key} goes`);
@@ -88,12 +88,14 @@ test('a line that was cut at a comma or left out can become one key', async ({ p
   }
 });
 
-test('a paste says that it takes a pattern or share literally, or replaces typed keys', async ({ page }) => {
+test('a pasted pattern or share acts as typed, and a table says that it replaces the keys', async ({ page }) => {
   await open(page, '', false);
-  for (const line of ['globex,40%', 't-<1..500>']) {
-    await paste(page, `maple\nbirch\noak\n${line}\n`);
-    await expect(page.getByText(`“${line}” was read as one literal key.`)).toBeVisible();
-  }
+  await paste(page, 't-<1..500>\nglobex,40%\n');
+  await expect.poll(() => linkOf(page)).toMatch(/patterns=t-.*shares=globex,40/);
+  await paste(page, 'maple,3\nbirch,2\nacme,10%\n');
+  await expect.poll(() => linkOf(page)).toMatch(/maple,3;birch,2.*shares=globex,40;acme,10/);
+  await paste(page, 'oak\nelm\ninitech,150%\n');
+  await expect(page.getByText('initech,150%:')).toBeVisible();
   await paste(page, 'order_id,tenant,country\no1,acme,de\no2,acme,fr\no3,initech,de\n');
   await expect(page.getByText('This replaced your keys.')).toBeVisible();
 });

@@ -49,6 +49,7 @@ fn wire(table: &Table) -> Vec<u8> {
         bytes.extend((end | if cell.is_none() { 1 << 31 } else { 0 }).to_le_bytes());
     }
     bytes.extend(table.iter().flat_map(|(cells, _)| cells).flatten().flatten());
+    bytes.extend((table.rows_unread > 0).then_some(8));
     bytes
 }
 

@@ -137,6 +137,7 @@ function assertHintHolds(hint, before, after, { keys }) {
     enter: isAdded,
     pattern: isAdded,
     share: isAdded,
+    part: isAdded,
     pin: isPinned,
     pinned: isUnchanged,
     unknown: isUnchanged,
@@ -226,5 +227,15 @@ test('input changes only the keys, as its hint says, and Undo takes it back', as
     });
     page.session.release();
   }
-  assert.deepEqual([...hints].sort(), ['enter', 'pattern', 'pin', 'pinned', 'refused', 'replace', 'share', 'unknown']);
+  assert.deepEqual([...hints].sort(), [
+    'enter',
+    'part',
+    'pattern',
+    'pin',
+    'pinned',
+    'refused',
+    'replace',
+    'share',
+    'unknown',
+  ]);
 });

@@ -183,6 +183,7 @@ export function actionsOf(controller) {
     /** Shows a line until the next change. @param {string} text */
     notify(text) {
       controller.notice = text;
+      loop.ask(PAINT);
     },
     /** Repaints Load's bars with another share, without a new report. @param {number} row @param {number} percent */
     dragShare(row, percent) {

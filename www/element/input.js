@@ -4,14 +4,11 @@ import { bytesOf } from '../base/fields.js';
 import { hasColumns, isTable } from '../base/table.js';
 import { decide } from '../state/decide.js';
 import { typedKeys } from '../state/scenario.js';
-import { PAINT } from './loop.js';
 
 /** @typedef {import('../state/decide.js').Input} Input */
 /** @typedef {import('../state/decide.js').Decision} Decision */
 
 const LINE_FEED = 10;
-/** A line with a pattern or a share. */
-const DESCRIBING = /^.{0,80}(<(uuid|\d+\.\.\d+)>.{0,80}|, *[\d.]+%)$/m;
 
 /**
  * @param {import('./controller.js').Controller} controller
@@ -19,12 +16,6 @@ const DESCRIBING = /^.{0,80}(<(uuid|\d+\.\.\d+)>.{0,80}|, *[\d.]+%)$/m;
  */
 export function inputActions(controller, send) {
   const { host, store, session, evaluator } = controller;
-
-  /** @param {string} id of a message */
-  function notify(id, values = {}) {
-    controller.notice = session.words?.text(id, values) ?? '';
-    controller.loop.ask(PAINT);
-  }
 
   /** What input would do to the scenario on the screen. @param {Input} input */
   function decideNow(input) {
@@ -67,18 +58,14 @@ export function inputActions(controller, send) {
     const keys = first && joined(first, added ?? new Uint8Array());
     const hadOwnKeys = !store.scenario.example && report.keys.distinct > 0;
     send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
-    if (hadOwnKeys && decision.effect === 'replace' && !input.asked && !input.isFile) notify('page.replaced');
+    if (hadOwnKeys && decision.effect === 'replace' && !input.asked && !input.isFile)
+      controller.notice = session.words?.text('page.replaced') ?? '';
     return decision.effect === 'replace' ? null : first;
   }
 
   return {
     decide: decideNow,
     take,
-    /** Says so if a pasted list has a pattern or share, which it takes literally. @param {string} list */
-    noteLiteral(list) {
-      const [line] = DESCRIBING.exec(list) ?? [];
-      if (line) notify('page.literal', { line });
-    },
     /** Removes an example's keys, as an empty list does. */
     keepTyped: () => take({ kind: 'list' }, { field: 'link' }),
     /** The line that was last added as a key; empty unless the keys are typed lines. */

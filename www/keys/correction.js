@@ -24,6 +24,7 @@ function ofTyped(actions, line) {
 function ofAdded(actions, line) {
   const key = actions.parseLine(line)?.key ?? '';
   if (key !== line && DOUBTFUL_WEIGHT.test(line)) return { ...asOneKey(line), note: 'page.weight' };
+  if (/^"[^",<]+"$/.test(line)) return { ...asOneKey(line), note: 'page.quotes' };
   if (key === key.trim() || listedKeys(line).length > 0) return null;
   return { line: line.replace(key, () => key.trim()), action: 'page.trim', note: 'page.space' };
 }

@@ -33,8 +33,8 @@ export function classify(actions, line, isRead = false) {
 /** The id of the message that says what Enter does. @param {Actions} actions @param {Line} input */
 export function hintOf(actions, input) {
   const { effect } = actions.decide(input);
-  const adds =
-    input.kind === 'key' ? 'page.hint.enter' : input.kind === 'share' ? 'page.hint.share' : 'page.hint.pattern';
+  const addsKey = input.key && input.key !== input.line ? 'page.hint.part' : 'page.hint.enter';
+  const adds = input.kind === 'key' ? addsKey : input.kind === 'share' ? 'page.hint.share' : 'page.hint.pattern';
   return {
     read: 'page.hint.read',
     refuse: 'page.hint.refused',
@@ -68,6 +68,18 @@ export const enterAll = (actions, lines) =>
     });
     return effects.filter((effect) => effect === 'refuse').length;
   });
+
+/** Enters patterns and shares, and says why any was refused. @param {Actions} actions @param {string[]} lines */
+export function enterDescribing(actions, lines) {
+  const issues = actions.asOneStep(() =>
+    lines.flatMap((line) => {
+      actions.current();
+      const input = classify(actions, line, true);
+      return enter(actions, input) === 'refuse' ? `${line}: ${input.issue}` : [];
+    }),
+  );
+  if (issues.length > 0) actions.notify(issues.join(' '));
+}
 
 /** Replaces the line that was last added by others. @param {Actions} actions @param {string[]} lines */
 export function retype(actions, lines) {

@@ -302,7 +302,8 @@ export class Entry {
     this.#offer.update(like, hasHelp, words);
     // Tab goes from the input to the offer.
     this.#choose.hidden = like !== '' || !now.can.reader;
-    setText(this.#hint, words.text(this.#hintId(listing, now), { n: total }));
+    const typedKey = this.#actions.parseLine(this.input.value)?.key ?? '';
+    setText(this.#hint, words.text(this.#hintId(listing, now), { n: total, key: typedKey }));
     const key = known !== null && text ? listing.rows(0, 1)[0] : draft;
     this.#places.update(key ?? null, columnsOf(now), now);
     const n = this.#listed.length;

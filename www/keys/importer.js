@@ -121,12 +121,9 @@ export class Importer {
       const read = await this.#read(next, signal);
       const { shape, table } = read;
       if (earlier?.topic && earlier.table?.seen && canCombine(earlier, next)) next.earlier = earlier;
-      const isLines =
-        isText && !table.seen && !table.keyFormat && found.extracted === undefined && isTyped(source, shape, table);
-      if (isLines) applyLines(this.#actions, read, source);
-      else await this.#apply(read, signal);
-      if (isText && shape.form === 'lines') this.#actions.noteLiteral(source);
-      if (!isLines) return;
+      if (!isText || table.seen || table.keyFormat || found.extracted !== undefined || !isTyped(source, shape, table))
+        return this.#apply(read, signal);
+      applyLines(this.#actions, read, source);
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed = table.rowsUnread > 0 || (shape.form === 'lines' && /[,\t]/.test(source));
       if ((into && table.warnings.length === 0 && !next.mayBeRedis) || isMixed) this.#import = null;

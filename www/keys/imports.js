@@ -3,8 +3,10 @@
 import { fromFragment } from '../base/link.js';
 import { siteOf } from '../share/address.js';
 import { el, patch } from '../ui/dom.js';
+import { enterDescribing } from './enter.js';
 import { pastedFigure } from './pasted-figure.js';
 import { DataReader } from './reader.js';
+import { splitDescribing } from './typed.js';
 
 /** @typedef {import('./importer.js').Importer} Importer */
 
@@ -97,12 +99,21 @@ export class Imports {
   async receive(...input) {
     const [source] = input;
     const pasted = typeof source === 'string' && this.figureIn(source);
-    const read = () => this.run((importer) => importer.receive(...input));
-    if (!pasted) return typeof source === 'string' ? this.#enqueue(read) : read();
+    if (typeof source !== 'string') return this.run((importer) => importer.receive(...input));
+    if (!pasted) return this.#enqueue(() => this.run((importer) => this.#paste(importer, source, input[1])));
     this.clear();
     const turn = this.#turn;
     const unpacked = await this.#actions.pending(fromFragment(pasted.link));
     if (turn === this.#turn) this.#actions.openPasted(unpacked, pasted.figure);
+  }
+
+  /** In a list of keys, a pattern or share acts as typed. @param {Importer} importer @param {string} text @param {Parameters<Importer['receive']>[1]} target */
+  async #paste(importer, text, target) {
+    const { describing, rest } = splitDescribing(text);
+    const isSplit = describing.length > 0 && target?.into !== 'editor' && (!rest || (await this.isKeys(rest)));
+    if (!isSplit) return importer.receive(text, target);
+    if (rest) await importer.receive(rest, target);
+    enterDescribing(this.#actions, describing);
   }
 
   /** Reads a paste after the one before it, which a new read would cancel. @param {() => Promise<void>} read */

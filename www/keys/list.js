@@ -167,6 +167,8 @@ export class KeyList {
     if (this.#entry.search.text === this.#filters.text) return;
     const listing = this.update(now);
     if (listing?.text) this.#actions.announce(`${now.words.text('list.found')} ${this.#count(listing, now)}`);
+    // Withdraws the count of the first letters.
+    else if (listing?.search) this.#actions.announce('');
   }
 
   /** @param {Now} now */
@@ -267,6 +269,7 @@ export class KeyList {
       text,
       heaviest,
       hasBars,
+      hasShares,
       canWeigh: canWeigh(now) && hasBars,
       columns,
       now,

@@ -19,6 +19,7 @@ import { stepped } from './weights.js';
  * @property {string} text what was searched for
  * @property {number} heaviest the weight of a full bar
  * @property {boolean} hasBars
+ * @property {boolean} hasShares whether the column has shares instead of weights
  * @property {boolean} canWeigh
  * @property {import('./places.js').Columns} columns
  * @property {Now} now

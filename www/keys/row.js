@@ -110,8 +110,9 @@ export class Row {
   #places = new PlaceCells(this.element);
 
   /** @param {ListedKey} key @param {import('./listbox.js').Source} source @param {{all: string, part: string}} [bytes] */
-  update(key, { text, heaviest, hasBars, columns, now }, bytes) {
-    const [{ row }, weight] = [key, now.words.number(key.row.weight)];
+  update(key, { text, heaviest, hasBars, hasShares, columns, now }, bytes) {
+    const { row } = key;
+    const weight = !hasShares ? now.words.number(row.weight) : row.share === null ? '' : now.words.share(row.share, 1);
     this.#name.update(key, now, text, bytes);
     if (hasBars) this.#bar.style.setProperty('--share', String(row.weight / (heaviest || 1)));
     setText(this.#weight, weight);

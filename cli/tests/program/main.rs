@@ -14,6 +14,7 @@ mod input;
 #[cfg(feature = "inspect")]
 mod inspect;
 mod kcat;
+mod odd_values;
 mod one_verdict;
 mod own;
 mod partition_keys;

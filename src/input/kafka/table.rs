@@ -310,9 +310,13 @@ impl<'a> Reader<'a> {
         if is_uncommitted && !self.now.source.has_note(Note::NoCommittedOffset) {
             self.now.source.add_note(Note::NoCommittedOffset);
         }
+        // A consumer can commit after the tool has fetched the end offset.
+        let is_ahead = cell(Role::CommittedOffset).and_then(number).is_some()
+            && cell(Role::Lag).and_then(|lag| number(lag.strip_prefix('-')?)).is_some();
         let partitions = &mut self.now.partitions;
         for (role, field) in columns.filter(|(role, _)| *role != Role::EndOffset || !header.has(Role::Records)) {
             let value = cell(role).and_then(|text| scaled(text, if field == Field::Bytes { 1024 } else { 1000 }));
+            let value = value.or((field == Field::Lag && is_ahead).then_some(0));
             partitions.set(field, topic, partition, value.filter(|_| field != Field::Lag || !is_uncommitted));
         }
         if header.has(Role::Consumer) {

@@ -39,7 +39,7 @@ fn matching_topics_have_the_blue_sign_and_the_reason_in_every_tab() {
     let reason = "Both have 6 partitions, text keys and Java’s partitioner.";
     for panel in ["mapping", "alignment", "trace", "consumers", "records"] {
         let (sign, line) = answer(&format!("b=6&assignor=range&assumed=a,a.client,b.client&panel={panel}"));
-        let expected = format!("{reason} With librdkafka writing one topic, no key would match.");
+        let expected = format!("{reason} With librdkafka’s default on one topic, no key would match.");
         assert!(sign == "on" && line.ends_with(&expected), "{panel}: {sign} {line}");
     }
     assert_eq!(answer("b=6"), ("on", reason.into()));

@@ -62,8 +62,9 @@ pub(super) fn table(table: &TableBuilder) -> Table {
             reply_cell(table, row),
             details(voice, row).into(),
         ];
+        let is_sound = row.undeclared.is_none() && row.reply_reason() != Some(Reason::Scattered);
         Row::new(cells)
-            .highlight_if(row.is_accepted(), Highlight::Accepted)
+            .highlight_if(row.is_accepted() && is_sound, Highlight::Accepted)
             .highlight_if(!row.is_accepted(), Highlight::Rejected)
     });
     let mut commands = table.build("table.redis-command", columns, rows);
