@@ -36,8 +36,10 @@ impl KeyCard {
             values![ratio = voice.words.ratio(load.max_over_mean), column = candidates::name(voice, candidate)];
         let say = |id| voice.message_with(id, &values).plain();
         let result = reservation.map(|reservation| reservation::label(voice, reservation).plain());
+        let is_salted = voice.topics().any(|topic| topic.settings.salt > 1);
         let note = match load.traits.order {
             _ if candidate.is_incomplete => say("candidates.card.incomplete"),
+            _ if is_salted && !candidate.is_key => say("candidates.card.unsalted"),
             Order::PerKey => say("candidates.card.order"),
             Order::Unique => say("candidates.card.noOrder"),
             Order::LostToSalt => say("candidates.card.salted"),

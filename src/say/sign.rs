@@ -24,6 +24,8 @@ pub(super) fn of_key(voice: &Voice, matches: Option<bool>) -> Sign {
         (None, _) => Sign::None,
         (_, Sign::Undecided) => Sign::Undecided,
         (Some(false), _) => Sign::Mismatch,
+        // A slot is never grey because of load.
+        (Some(true), Sign::Problem) if voice.panel == Panel::Redis => Sign::Clear,
         (Some(true), Sign::Mismatch | Sign::Problem) => Sign::Reserved,
         (Some(true), sign) => sign,
     }

@@ -35,7 +35,7 @@ test('a two-step lesson with own keys needs no syntax', async ({ page }) => {
   await panel(page, 'load');
   const second = await capture(page);
   await second.getByLabel('Value to guess').selectOption({ label: 'idle consumers' });
-  await expect(second.getByLabel('Question')).toHaveValue('How many consumers are idle?');
+  await expect(second.getByLabel('Question', { exact: true })).toHaveValue('How many consumers are idle?');
   await second.locator('input[data-field="members"]').fill('7');
   await button(second, 'Ask about this instead').click();
   await expect(second).toContainText('Correct answer: 2 of 7');
@@ -89,7 +89,7 @@ test('the embed dialog lists assumed values, and previews a size and controls', 
   await copiesOnlyAtPress(page);
   await embedPasted(page, 'compact');
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('as facts: 8 partitions for notifications.');
+  await expect(dialog).toContainText('assumptions: 8 partitions for notifications.');
   await button(dialog, 'Choose').click();
   await dialog.getByRole('checkbox', { name: 'market-updates', exact: true }).uncheck();
   await expect(dialog.locator('[data-control]')).toHaveCount(1);
@@ -97,7 +97,7 @@ test('the embed dialog lists assumed values, and previews a size and controls', 
   await axe(page, 'co-partition');
   await act(page, 'copy-element').click();
   await expect(dialog.locator('textarea')).toHaveValue(
-    /<co-partition link="v1:rows=x;y" compact controls="b" style=".*420px">/,
+    /<co-partition link="v1:rows=x;y" compact controls="b" style=".*420px" data-controls="b">/,
   );
   await (await iframeAction(page, 'copy-frame')).click();
   await expect(dialog.locator('textarea')).toHaveValue(/#compact=&amp;controls=b&amp;v1:rows=x;y" .* height="420"/);

@@ -96,7 +96,7 @@ test('one line lists the assumed values of the figure, and the page keeps them',
   await open(page, link, false);
   const before = await linkOf(page);
   const dialog = await embed(page);
-  const line = dialog.getByText('The figure states these assumptions as facts');
+  const line = dialog.getByText('The figure is computed with these assumptions');
   await expect(line).toContainText(/6 partitions for my-topic, the Java client, text keys, \d+ consumers/);
   await expect(line).not.toContainText(/8 partitions|master/);
   // The consumer group matters only where the counts are equal.

@@ -170,4 +170,7 @@ test('a lesson does not start while a change in the chart is undecided', async (
   await expect(page.getByText('not in the lesson yet')).toBeVisible();
   await page.getByRole('button', { name: 'Start lesson' }).click();
   await expect(page.getByRole('button', { name: 'Add as a change to try' })).toBeFocused();
+  // The editor leaves a presenter's keys to the browser.
+  const press = () => document.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', cancelable: true }));
+  expect(await page.evaluate(press)).toBe(true);
 });

@@ -26,6 +26,8 @@ test('a paste does not wait for the workbook module', { tag: '@source' }, async 
   await panel(page, 'redis');
   await page.getByRole('switch').click();
   await expect(sentence(page)).toContainText('user:{alice}');
+  await type(page, 'order:7');
+  await expect(page.getByText('no key gets a prefix now')).toBeVisible();
 });
 
 test('a key with a space keeps its answer, and can be trimmed', async ({ page }) => {

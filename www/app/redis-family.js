@@ -74,7 +74,7 @@ export class RedisFamily {
     const isAlone = row.state === 'alone';
     const staysOpen = this.element.matches(':focus-within') || !this.#opener.hidden;
     this.#opener.hidden = !isAlone;
-    setText(this.#template, row.template);
+    setText(this.#template, [row.template, ...row.others].join(' + '));
     setText(this.#count, words.label(row.keys === 1 ? 'keysOne' : 'keysMany', { n: row.keys }));
     setText(this.#others, row.others.length > 0 ? `+ ${row.others.join(', ')}` : '');
     patch(this.#note, note);

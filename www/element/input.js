@@ -1,9 +1,10 @@
 // The actions that take input. They give `decide` its facts, and the state the keys that the decision leaves.
 
-import { bytesOf } from '../base/fields.js';
+import { bytesOf, valueOf } from '../base/fields.js';
+import { READING } from '../base/prefixes.js';
 import { hasColumns, isTable } from '../base/table.js';
 import { decide } from '../state/decide.js';
-import { typedKeys } from '../state/scenario.js';
+import { linkOf, typedKeys } from '../state/scenario.js';
 
 /** @typedef {import('../state/decide.js').Input} Input */
 /** @typedef {import('../state/decide.js').Decision} Decision */
@@ -60,6 +61,9 @@ export function inputActions(controller, send) {
     send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
     if (hadOwnKeys && decision.effect === 'replace' && !input.asked && !input.isFile)
       controller.notice = session.words?.text('page.replaced') ?? '';
+    const hadPrefixes = hadOwnKeys && report.settings.panel === 'redis' && valueOf(report.link, READING) === 'patterns';
+    if (hadPrefixes && input.kind === 'key' && valueOf(linkOf(store.scenario), READING) !== 'patterns')
+      controller.notice = session.words?.text('page.asTyped') ?? '';
     return decision.effect === 'replace' ? null : first;
   }
 

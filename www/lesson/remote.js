@@ -2,6 +2,7 @@
 
 import { capabilitiesOf } from '../base/capabilities.js';
 import { isShortcut } from '../figure/keyboard.js';
+import { NEW } from './course.js';
 
 /** What a remote, and a hand on the keyboard, lead on with. */
 const NEXT = ['PageDown', 'ArrowRight', ' '];
@@ -25,6 +26,7 @@ export class Remote {
   /** @param {KeyboardEvent} event */
   #key(event) {
     if (event.defaultPrevented || isShortcut(event) || !this.#lesson.element.isConnected) return;
+    if (this.#lesson.place.lesson === NEW) return;
     const [target] = event.composedPath();
     const kind = target instanceof Element ? target.localName : '';
     // Leaving the field of a typed key gives the other keys back to the lesson.

@@ -99,7 +99,8 @@ export const valuesOf = ({ settings }) =>
   );
 
 /** The suggested question. The load is that of topic A, so the question names it. @param {string} id @param {Report} report @param {import('../base/words.js').Words} words */
-export const questionOf = (id, report, words) => words.text(`lesson.question.${id}`, { topic: report.settings.a.name });
+export const questionOf = (id, report, words) =>
+  words.text(`lesson.question.${id}`, { topic: report.settings.a.name, pairs: report.redis.pairs });
 
 /** A step about what a view shows, with a question to start from. @param {Report} report @param {import('../base/words.js').Words} words */
 export function stepFor(report, words) {

@@ -11,9 +11,11 @@ fn a_rejected_row_leads_an_even_load() {
 }
 
 #[test]
-fn a_commit_beyond_the_end_offset_is_no_lag() {
+fn only_a_commit_just_beyond_the_end_offset_is_no_lag() {
     let group = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n\
         billing orders 0 500000 500000 0 c1-a /10.0.0.1 c1\n\
-        billing orders 1 500002 500000 -2 c2-a /10.0.0.2 c2\n";
-    assert!(out("load - --json", Some(group.as_bytes())).contains("lag+orders+0,0;"));
+        billing orders 1 500002 500000 -2 c2-a /10.0.0.2 c2\n\
+        billing orders 2 550000 500000 -50000 c2-a /10.0.0.2 c2\n\
+        billing orders 3 500000 500000 0 c1-a /10.0.0.1 c1\n";
+    assert!(out("load - --json", Some(group.as_bytes())).contains("lag+orders+0,0,,0;"));
 }

@@ -81,7 +81,9 @@ fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, mean_y: Option<f64>, repo
     } else {
         (labels.all_keys(), labels.keys())
     };
-    let top = if Font::LABEL.words_fit(long, x - 2.0 * LABEL_GAP) { long } else { short };
+    // The chart may have only the keys of a typed command.
+    let has_all = !report.redis.command.is_typed();
+    let top = if has_all && Font::LABEL.words_fit(long, x - 2.0 * LABEL_GAP) { long } else { short };
     pen.text_right((x, LINE_HEIGHT / 2.0), Font::LABEL, theme.ink3, top);
     if let Some(y) = mean_y {
         pen.dashed_hline(axis.left, axis.right, y, 1.0, theme.ink, MEAN_DASH);

@@ -23,6 +23,9 @@ use crate::{
     observed::{ConsumerLibrary, Field, GroupType, Note, Source, SourceKind},
 };
 
+/// A consumer can commit after the tool has fetched the end offset. Further ahead than this, its offset may be out of range.
+const MAX_AHEAD: u64 = 1_000;
+
 /// The columns with a value for each partition, and the fields that store them.
 const VALUE_COLUMNS: [(Role, Field); 5] = [
     (Role::StartOffset, Field::StartOffsets),
@@ -310,9 +313,8 @@ impl<'a> Reader<'a> {
         if is_uncommitted && !self.now.source.has_note(Note::NoCommittedOffset) {
             self.now.source.add_note(Note::NoCommittedOffset);
         }
-        // A consumer can commit after the tool has fetched the end offset.
         let is_ahead = cell(Role::CommittedOffset).and_then(number).is_some()
-            && cell(Role::Lag).and_then(|lag| number(lag.strip_prefix('-')?)).is_some();
+            && cell(Role::Lag).and_then(|lag| number(lag.strip_prefix('-')?)).is_some_and(|by| by <= MAX_AHEAD);
         let partitions = &mut self.now.partitions;
         for (role, field) in columns.filter(|(role, _)| *role != Role::EndOffset || !header.has(Role::Records)) {
             let value = cell(role).and_then(|text| scaled(text, if field == Field::Bytes { 1024 } else { 1000 }));

@@ -116,14 +116,15 @@ pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
         has_bars && !has_many_keys && topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
     let has_other_keys = has_bars && has_many_keys && (has_hot_key || has_pinned_key || has_salt);
     let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
+    let rest = if has_salt { "legend.rest.salted" } else { "legend.rest" };
     Legend::new(voice)
         .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")
         .entry_if(has_hot_partition, Swatch::HotBar, "legend.hotPartition")
         .entry_if(has_salt, Swatch::MismatchedCell, "legend.salted") // The salt buckets of the heaviest key.
         .entry_if(has_pinned_key, Swatch::SquareA, "legend.pinned")
-        .entry_if(has_other_keys, Swatch::FaintSquareA, "legend.rest")
+        .entry_if(has_other_keys, Swatch::FaintSquareA, rest)
         .entry(Swatch::DottedLine, "legend.fair") // The mean load.
-        .entry_if(has_stripes, Swatch::StripedBar, "legend.rest") // All but the heaviest keys.
+        .entry_if(has_stripes, Swatch::StripedBar, rest) // All but the heaviest keys.
         .entry_if(has_generated_keys, Swatch::Tick, "legend.expected") // The load that the generator gives on average.
         .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn") // Records placed at random or round-robin.
         .entry_if(groups_partitions, Swatch::None, "legend.groupedBars")

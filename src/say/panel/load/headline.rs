@@ -244,6 +244,10 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         Skew::HotPartition if voice.report.keys.has_only_record_counts() => "say.load.records",
         // "Several keys add up to … the heaviest, {key}, has {share}."
         Skew::HotPartition => "say.load.hot-partition",
+        // With no more keys than the mean, their weights are the cause.
+        Skew::TooFewKeys if (2..=load.keys / settings.partitions).contains(&keys_on_busiest) => {
+            "say.load.hot-partition"
+        }
         // "It gets {m} of only {n} keys …"
         Skew::TooFewKeys if keys_on_busiest > 1 => "say.load.meet",
         // "… some skew is normal with only {n} keys."
