@@ -263,7 +263,7 @@ test("a shared step with unset values lists them, and has a chart and an answer"
   for (const { path } of VALUES) {
     const { unset, hasChart, report } = revealed(ownStep({ link, figure: path }));
     assert.ok(hasChart, path);
-    assert.equal(unset.length === 0, path === "redis.together of redis.pairs", path);
+    assert.equal(unset.length === 0, path.startsWith("redis."), path);
     assert.doesNotMatch(report.answer.id, /^(missing|assumed)-value/, path);
     assert.deepEqual(report.issues, [], path);
   }
