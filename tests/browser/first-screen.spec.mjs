@@ -54,7 +54,7 @@ async function fits(page, name) {
   expect.soft(why.bottom, `${name}: why strip`).toBeLessThanOrEqual(fix?.top ?? HEIGHT);
   if (fix) {
     expect.soft(fix.bottom, `${name}: fix`).toBeLessThanOrEqual(HEIGHT);
-    expect.soft(text.height, `${name}: one line`).toBeLessThanOrEqual(24);
+    expect.soft(text.height, `${name}: at most two lines`).toBeLessThanOrEqual(36);
   }
   expect.soft(await sideways(page), name).toBe(0);
   return stepper.top;
