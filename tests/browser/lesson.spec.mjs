@@ -318,13 +318,13 @@ test("a puzzle says by itself when it is solved", { tag: "@smoke" }, async ({ pa
 test("a trainer's own lesson, made on the page, opens on another machine", { tag: "@full" }, async ({ page, browser, context, baseURL }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "/#v1:lesson=new");
-  await page.getByLabel("Question", { exact: true }).fill("");
+  await page.getByLabel(/^Question/).fill("");
   await page.getByText("More options").click();
   await page.getByRole("button", { name: "Start lesson" }).click();
   await expect(page.getByText("A step needs a question.")).toBeVisible();
   await page.getByLabel("Lesson title").fill("Our topics");
   await page.getByLabel("Scenario").fill("a=4");
-  await page.getByLabel("Question", { exact: true }).fill("How many <b>of ours</b>?");
+  await page.getByLabel(/^Question/).fill("How many <b>of ours</b>?");
   await expect(page.getByText("Expected a link that starts with v1:")).toBeVisible();
   await expect(page.getByLabel("Scenario")).toHaveValue("a=4");
   await page.getByLabel("Scenario").fill("https://example.org/#v1:a=4&b=4&rows=x;y;z");
