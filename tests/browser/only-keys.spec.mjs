@@ -94,7 +94,7 @@ test('a pasted pattern or share acts as typed, and a table says that it replaces
   await open(page, '', false);
   await paste(page, 't-<1..500>\nglobex,40%\n');
   await expect.poll(() => linkOf(page)).toMatch(/patterns=t-.*shares=globex,40/);
-  await paste(page, 'maple,3\nbirch,2\nacme,10%\n');
+  await paste(page, 'maple,3\nbirch,2\nacme,10% \n');
   await expect.poll(() => linkOf(page)).toMatch(/maple,3;birch,2.*shares=globex,40;acme,10/);
   await paste(page, 'oak\nelm\ninitech,150%\n');
   await expect(page.getByText('initech,150%:')).toBeVisible();

@@ -261,8 +261,7 @@ export function actionsOf(controller) {
       if (!session.engine || session.isLost) return null;
       const separate = new session.engine.Session();
       const view = separate.evaluate(link, 1);
-      const { language } = session.speech;
-      const answer = { report: view.shownReport(), said: view.say(language), canTag: !view.tagTarget(language).note };
+      const answer = { report: view.shownReport(), said: view.say(session.speech.language) };
       view.free();
       separate.free();
       return answer;
