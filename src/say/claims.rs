@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 pub use super::fix::promise::Promise;
-use super::{Voice, Words, fix::promise::promises, key_cards::KeyCard, sign};
+use super::{Voice, Words, caption::SaidCaption, fix::promise::promises, key_cards::KeyCard, sign};
 use crate::{
     report::{Fix, MAX_ROWS, Report, attempt_open_panel, fix::Risk, load::traits::Order, panel, signed::Sign},
     scenario::{Scenario, TopicId},
@@ -14,6 +14,8 @@ pub struct Claims {
     pub is_blue: bool,
     /// Whether the headline is blue once one of the ten heaviest keys is pinned.
     pub has_blue_key: bool,
+    /// Whether a figure's line about the reader's key is blue.
+    pub is_yours_blue: bool,
     /// The topics that keep each key's records in order.
     pub ordered: Vec<TopicId>,
     /// One for each candidate key column.
@@ -24,6 +26,8 @@ pub struct Claims {
 pub struct CardClaims {
     pub is_blue: bool,
     pub is_ordered: bool,
+    /// Whether it says that it is computed without the salt.
+    pub is_unsalted: bool,
 }
 
 pub struct FixClaims {
@@ -48,7 +52,9 @@ impl Claims {
         let cards = report.load.candidates.iter().zip(KeyCard::all(&voice)).map(|(candidate, card)| CardClaims {
             is_blue: card.sign == Sign::Clear.id(),
             is_ordered: candidate.load.traits.order == Order::PerKey,
+            is_unsalted: card.note == voice.message("candidates.card.unsalted").plain(),
         });
+        let is_yours_blue = SaidCaption::of(&voice).your_sign == Sign::Clear.id();
         let fixes = panel::offered(&report).into_iter().map(|fix| FixClaims {
             fix: fix.clone(),
             promises: promises(&voice, fix),
@@ -57,6 +63,6 @@ impl Claims {
                 .any(|risk| matches!(risk, Risk::SaltOrder | Risk::KeyOrder | Risk::OldRecords)),
         });
         let (cards, fixes) = (cards.collect(), fixes.collect());
-        Some(Self { report, is_blue, has_blue_key, ordered, cards, fixes })
+        Some(Self { report, is_blue, has_blue_key, is_yours_blue, ordered, cards, fixes })
     }
 }

@@ -11,8 +11,8 @@ use copartition::{
     },
     scenario::{Lang, Panel, TopicId},
 };
-use generate::Case;
-use simulator::{Cluster, Delivery, busiest, skew};
+use generate::{Case, YOURS};
+use simulator::{COLUMNS, Cluster, Delivery, Row, busiest, skew};
 
 mod generate;
 mod simulator;
@@ -33,6 +33,8 @@ enum Claim {
     KeysStay,
     KeepsUp,
     OneSlot,
+    /// If all keys share their slots, the reader's key is blue, however uneven the masters are.
+    SlotIgnoresLoad,
     KeepsOrder,
     FixKeepsOrder,
     FixKeepsJoins,
@@ -112,8 +114,11 @@ fn check_load(tally: &mut Tally, cluster: &Cluster, claims: &Claims) {
         tally.check(Claim::KeepsOrder, claims.ordered.contains(topic), keeps_order(cluster, topic.id()));
     }
     for (candidate, card) in load.candidates.iter().zip(&claims.cards) {
-        let edits = [[format!("{}.key", load.of), candidate.column.clone()], [format!("{}.salt", load.of), "0".into()]];
-        let keyed = cluster.with(if candidate.is_key { &[] } else { &edits });
+        // Selecting a card keeps the salt, so only a card that says so may omit it.
+        let mut keyed = cluster.with(&[[format!("{}.key", load.of), candidate.column.clone()]]);
+        if card.is_unsalted {
+            keyed = keyed.with(&[[format!("{}.salt", load.of), "0".into()]]);
+        }
         tally.check(Claim::EvenCard, card.is_blue, is_even(&keyed, load.of));
         tally.check(Claim::KeepsOrder, card.is_ordered, keeps_order(&keyed, load.of));
     }
@@ -142,7 +147,7 @@ fn check_answer(tally: &mut Tally, cluster: &Cluster, panel: Panel, claims: &Cla
         Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Records => {
             let works = is_joined && is_co_partitioned(cluster, topics) && reaches_one_consumer(cluster);
             tally.check(Claim::JoinWorks, is_blue, works);
-            tally.check(Claim::KeyMatches, claims.has_blue_key, works);
+            tally.check(Claim::KeyMatches, claims.has_blue_key || claims.is_yours_blue, works);
         }
         Panel::Consumers if is_joined => tally.check(Claim::OneConsumer, is_blue, reaches_one_consumer(cluster)),
         Panel::Consumers => tally.check(Claim::EvenConsumers, is_blue, has_even_consumers(cluster)),
@@ -152,7 +157,15 @@ fn check_answer(tally: &mut Tally, cluster: &Cluster, panel: Panel, claims: &Cla
             let rate = busiest(&cluster.consume(&["a"], |_| true).0) * f64::from(cluster.number("rate"));
             tally.check(Claim::KeepsUp, is_blue, rate <= f64::from(cluster.number("capacity")) * (1.0 + ROUNDING));
         }
-        Panel::Redis => tally.check(Claim::OneSlot, is_blue, cluster.shares_slots()),
+        Panel::Redis => {
+            tally.check(Claim::OneSlot, is_blue, cluster.shares_slots());
+            let yours = Row { cells: COLUMNS.map(|_| Some(YOURS.into())), weight: 1 };
+            // The reader's key is never salted.
+            let unsalted = cluster.with(&["a.salt", "b.salt"].map(|field| [field.into(), "0".into()]));
+            let shares_slot = Cluster { rows: vec![yours], ..unsalted }.shares_slots();
+            tally.check(Claim::OneSlot, claims.is_yours_blue, shares_slot);
+            tally.check(Claim::SlotIgnoresLoad, shares_slot && cluster.shares_slots(), claims.is_yours_blue);
+        }
         Panel::Producer => unreachable!("there are no sampled records"),
     }
 }

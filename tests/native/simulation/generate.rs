@@ -30,6 +30,9 @@ const TOPIC_FIELDS: [(&str, &[&str]); 6] = [
     (".salted", &["all", "hot"]),
 ];
 
+/// The reader's key, which every key format accepts.
+pub const YOURS: &str = "4242";
+
 const OTHER_FIELDS: [(&str, &[&str]); 9] = [
     ("topics", &["1", "2", "3", "4"]),
     ("join", &["keyed", "keyed", "none"]),
@@ -107,7 +110,7 @@ impl Case {
         };
         // Otherwise these two would answer for the count that the user tries out.
         let as_it_is = if matches!(panel, Panel::Plan | Panel::Lag) { "&change=" } else { "" };
-        let link = format!("{}&panel={}{as_it_is}", self.link(), panel.id());
+        let link = format!("{}&yours={YOURS}&panel={}{as_it_is}", self.link(), panel.id());
         let (scenario, issues) = link::read_with(&link, Some((table.into(), Vec::new())), None);
         assert_eq!(issues, [], "{link}");
         scenario

@@ -82,13 +82,10 @@ impl Cluster {
             .then(|| cells.iter().map(|cell| cell.unwrap_or("")).collect::<Vec<_>>().join("|"))
     }
 
-    /// A producer that picks partitions itself reaches each equally often. A record that it cannot serialize is not sent.
-    pub fn send(&self, topic: &str) -> Vec<Delivery> {
-        let setting = |name: &str| self.get(&format!("{topic}.{name}"));
-        let count = PartitionCount::new(self.number(topic)).unwrap();
-        let (partitioner, format) =
-            (resolve(client_id(setting("client")).unwrap()).unwrap(), Format::from_id(setting("format"), 1).unwrap());
-        let (salt, only_hot) = (setting("salt").parse().unwrap_or(0).max(1), setting("salted") == "hot");
+    /// Each row's key, and its number of salt buckets.
+    fn salted_keys(&self, topic: &str) -> Vec<(Option<String>, u32)> {
+        let salt = self.number(&format!("{topic}.salt")).max(1);
+        let only_hot = self.get(&format!("{topic}.salted")) == "hot";
         let keys: Vec<_> = self.rows.iter().map(|row| self.key(topic, row)).collect();
         let mut totals = BTreeMap::<&String, u32>::new();
         for (key, row) in keys.iter().zip(&self.rows) {
@@ -97,12 +94,20 @@ impl Cluster {
             }
         }
         let total: u32 = totals.values().sum();
+        let is_salted = |key: &String| !only_hot || totals[key] * self.number(topic) > total;
+        keys.iter().map(|key| (key.clone(), if key.as_ref().is_some_and(is_salted) { salt } else { 1 })).collect()
+    }
+
+    /// A producer that picks partitions itself reaches each equally often. A record that it cannot serialize is not sent.
+    pub fn send(&self, topic: &str) -> Vec<Delivery> {
+        let setting = |name: &str| self.get(&format!("{topic}.{name}"));
+        let count = PartitionCount::new(self.number(topic)).unwrap();
+        let (partitioner, format) =
+            (resolve(client_id(setting("client")).unwrap()).unwrap(), Format::from_id(setting("format"), 1).unwrap());
         let mut deliveries = Vec::new();
-        for (row, key) in keys.iter().enumerate() {
-            let is_salted = key.as_ref().is_some_and(|key| !only_hot || totals[key] * count.get() > total);
-            let buckets = if is_salted { salt } else { 1 };
+        for (row, (key, buckets)) in self.salted_keys(topic).into_iter().enumerate() {
             for bucket in 0..buckets {
-                let text = key.as_ref().map(|key| if buckets > 1 { format!("{key}-{bucket}") } else { key.clone() });
+                let text = key.as_ref().map(|key| salted(key, bucket, buckets));
                 let Ok(bytes) = text.map(|text| format.bytes(text.as_bytes()).map(|bytes| bytes.to_vec())).transpose()
                 else {
                     continue;
@@ -192,13 +197,21 @@ impl Cluster {
         Self { settings: self.settings.clone(), rows: self.rows.iter().cloned().chain((1..60).map(row)).collect() }
     }
 
-    /// Whether the two Redis keys of every record share a slot.
+    /// Whether the two Redis keys of every record share a slot, in each of its salt buckets.
     pub fn shares_slots(&self) -> bool {
-        let slot = |topic: &str, row| {
-            let key = self.key(if self.topics().len() > 1 { topic } else { "a" }, row)?;
-            let key = if self.get("tags") == "on" { format!("{{{key}}}") } else { key };
-            Some(redis::slot(self.get(&format!("redis.{topic}")).replace("<key>", &key).as_bytes()))
+        let slots = |topic: &str| {
+            let keys = self.salted_keys(if self.topics().len() > 1 { topic } else { "a" });
+            let slot = |key: String| {
+                let key = if self.get("tags") == "on" { format!("{{{key}}}") } else { key };
+                redis::slot(self.get(&format!("redis.{topic}")).replace("<key>", &key).as_bytes())
+            };
+            let of_key = |key: &str, buckets| (0..buckets).map(|bucket| slot(salted(key, bucket, buckets))).collect();
+            keys.into_iter().map(|(key, buckets)| Some(of_key(&key?, buckets))).collect::<Vec<Option<Vec<_>>>>()
         };
-        self.rows.iter().all(|row| slot("a", row).zip(slot("b", row)).is_none_or(|(a, b)| a == b))
+        slots("a").into_iter().zip(slots("b")).all(|(a, b)| a.zip(b).is_none_or(|(a, b)| a == b))
     }
+}
+
+fn salted(key: &str, bucket: u32, buckets: u32) -> String {
+    if buckets > 1 { format!("{key}-{bucket}") } else { key.into() }
 }
