@@ -200,11 +200,12 @@ impl Builder {
         link::read_fields(fields, &given, seen.get(2..).unwrap_or_default(), None)
     }
 
-    /// The placeholder for each topic's records, and the format of binary keys.
+    /// The placeholder for each topic's records, and the format of binary keys. A link's rejected rows go with its keys.
     fn fields_of_keys(&self) -> Vec<(String, &'static str)> {
         let topics = (0..).map_while(TopicId::new).zip(&self.keys);
         let sampled = topics.filter(|(_, keys)| keys.seen.is_some());
         let mut fields: Vec<_> = sampled.map(|(id, _)| (format!("{}.seen", id.id()), "*")).collect();
+        fields.extend(self.keys.first().map(|_| ("rejected".into(), "no")));
         if let Some(format) = self.keys.first().and_then(|keys| keys.format) {
             let settings = self.settings();
             let names = settings.topics().map(|(id, _)| format!("{}.format", id.id()));

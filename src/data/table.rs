@@ -140,11 +140,7 @@ impl Table {
     /// [`Self::to_bytes`] in pieces, which avoids a copy of the whole table.
     pub(super) fn pieces(&self, take: &mut dyn FnMut(&[u8])) {
         self.row_pieces(take);
-        take(self.notes_byte().as_slice());
-    }
-
-    fn notes_byte(&self) -> Option<u8> {
-        Some(self.column_notes.to_byte()).filter(|byte| *byte != 0)
+        take(self.column_notes.to_byte().as_slice());
     }
 
     fn row_pieces(&self, take: &mut dyn FnMut(&[u8])) {
@@ -184,7 +180,7 @@ impl Table {
     pub(super) fn size(&self) -> usize {
         let names: usize = self.names.iter().map(|name| name.len() + 4).sum();
         let (rows, key_bytes) = self.rows.max_size();
-        12 + names + rows * self.row_overhead() + key_bytes + usize::from(self.notes_byte().is_some())
+        12 + names + rows * self.row_overhead() + key_bytes + usize::from(self.column_notes.to_byte().is_some())
     }
 
     /// The encoded size of a row beyond its key: the weight, and the end offset of an only cell.

@@ -34,12 +34,14 @@ impl ColumnNotes {
         !self.is_not_id && !self.is_incomplete
     }
 
-    #[cfg(feature = "data")]
-    pub fn to_byte(self) -> u8 {
-        u8::from(self.is_guess)
+    /// `None` if there is nothing to note.
+    #[cfg(any(feature = "data", all(feature = "wasm", target_arch = "wasm32")))]
+    pub fn to_byte(self) -> Option<u8> {
+        let byte = u8::from(self.is_guess)
             | u8::from(self.is_not_id) << 1
             | u8::from(self.is_incomplete) << 2
-            | u8::from(self.has_rejected_rows) << 3
+            | u8::from(self.has_rejected_rows) << 3;
+        (byte != 0).then_some(byte)
     }
 
     /// `None` if it is no encoding of any notes.
@@ -97,6 +99,14 @@ impl Table {
 }
 
 impl Scenario {
+    /// Whether the keys lack rows that the file reader rejected. The link field `rejected` keeps that once they are edited or shared.
+    pub(crate) fn has_rejected_rows(&self) -> bool {
+        let keys = self.literal_data();
+        // Candidate columns come straight from the reader, and each has its own rejected rows.
+        let is_linked = self.later().has_rejected_rows && self.drawn.is_none() && keys.others.tables.is_empty();
+        is_linked || keys.notes.has_rejected_rows
+    }
+
     /// Makes the candidate that topic A names the scenario's data, and every topic's key.
     pub(super) fn choose_candidate(&mut self) {
         static CHOSEN: Job<usize, Table> = Job::with_cache_size(2);

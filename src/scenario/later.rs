@@ -15,6 +15,8 @@ pub(super) struct Later {
     /// Links do not have it.
     pub recording: Option<Arc<Recording>>,
     pub description: Description,
+    /// See [`Scenario::has_rejected_rows`].
+    pub has_rejected_rows: bool,
     /// See [`Scenario::take_as_given`]. Links do not have it.
     pub is_as_given: bool,
 }

@@ -343,6 +343,7 @@ impl Table {
         bytes.extend(self.weights.iter().flat_map(|weight| weight.thousandths().to_le_bytes()));
         bytes.extend(self.ends.iter().flat_map(|end| end.to_le_bytes()));
         bytes.extend(&self.cells);
+        bytes.extend(self.notes.to_byte());
         bytes
     }
 

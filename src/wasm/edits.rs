@@ -20,7 +20,9 @@ pub fn join_keys(first: &[u8], second: &[u8]) -> Vec<u8> {
     for (key, weight) in tables.iter().flat_map(|table| table.rows()) {
         joined.push([key], weight);
     }
-    joined.distinct().to_bytes()
+    let mut joined = joined.distinct();
+    joined.notes.has_rejected_rows = tables.iter().any(|table| table.notes.has_rejected_rows);
+    joined.to_bytes()
 }
 
 #[wasm_bindgen]

@@ -1,5 +1,6 @@
 //! The text of reports, and the message catalog.
 
+mod agreement;
 mod answers;
 mod caption;
 mod conditional;

@@ -31,6 +31,32 @@ test("a preset's names and a fix for its keys go with those keys, and its counts
   assert.deepEqual([settings.assumed.includes('a'), page.state.scenario.example], [true, null]);
 });
 
+test('rejected rows qualify a load in its link and after edits, until the keys are replaced', async () => {
+  const rows = Array.from({ length: 600 }, (_, id) => `t${id},10\n`).join('');
+  const isQualified = ({ said }) => JSON.stringify(said.sentence.lead).includes('omits the rejected rows');
+  const opened = (header) => new Page('v1:topics=1&panel=load').paste(new File([header, rows, 'mega,1.2M\n'], 'a.csv'));
+  const edits = [
+    [true, (page) => new Page(page.report.link)],
+    [true, (page) => new Page(page.report.link).type('extra')],
+    [true, (page) => page.type('globex,1%')],
+    [true, (page) => page.paste('oak\nelm\n')],
+    [true, (page) => page.do({ type: 'new' }).do({ type: 'undo' })],
+    [false, (page) => page.paste(new File([rows], 'b.csv'))],
+    [false, (page) => page.do({ type: 'type', keys: rows })],
+    [false, (page) => page.do(edit('rows', rows))],
+    [false, (page) => page.importer.reread({ weight: 'none' }).then(() => page.do())],
+  ];
+  for (const header of ['tenant,count\n', ''])
+    for (const [stays, change] of edits) {
+      const page = await change(await opened(header));
+      assert.deepEqual(
+        [isQualified(page), page.report.link.includes('rejected')],
+        [stays, stays],
+        `${header}${change}`,
+      );
+    }
+});
+
 test('a typed key joins the example and is pinned, until the user keeps only the typed keys', () => {
   const page = new Page().type('cust-88213,5');
   const pinned = page.report.keys.rows.find(({ id }) => id === page.report.settings.pin);

@@ -7,7 +7,7 @@ import { givenAway } from '../base/link.js';
 /** @typedef {Pick<import('./share.js').Shown, 'report' | 'words' | 'presets'>} Shown */
 
 /** Fields that only refer to user data. */
-const ABOUT_DATA = /^(data|records\.step|observed\..+)$/;
+const ABOUT_DATA = /^(data|rejected|records\.step|observed\..+)$/;
 
 /** The table of fields names a topic's by topic A. @param {string} name */
 const holdsUserData = (name) => (topicOf(name) ? `a${name.slice(topicOf(name).length)}` : name) in USER_DATA;

@@ -25,7 +25,7 @@ import * as scenarios from './scenario.js';
  * `type` is the text of the key editor, and `amend` the same keys with one line changed.
  */
 
-const { keyOf, rewound } = scenarios;
+const { REJECTED, keyOf, rewound } = scenarios;
 
 /** Fields that leave a replay's place alone. */
 const NAVIGATION = ['panel', ...scenarios.PREFERENCES];
@@ -93,7 +93,7 @@ function applied(scenario, change) {
     case 'describe':
       return describe(scenario, change);
     case 'type':
-      return scenarios.withKeys(scenarios.withoutRecords(scenario), change.keys);
+      return scenarios.withKeys(scenarios.without(scenarios.withoutRecords(scenario), [REJECTED]), change.keys);
     case 'paste-output':
       return {
         ...scenarios.withLinkText(owned(scenario, 'none'), change.text),

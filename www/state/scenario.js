@@ -72,6 +72,8 @@ export const STEP = 'records.step';
 export const COMMAND = 'redis.command';
 /** The link field that removes the values from the commands before it. */
 export const REDACT = 'redis.redact';
+/** The link field that says that the keys lack rejected rows. */
+export const REJECTED = 'rejected';
 /** The counts that an own scenario can leave open. */
 const COUNT = /^(a|b|t\d+|members|masters)$/;
 
@@ -144,7 +146,7 @@ export function edited(scenario, field, text) {
       [COMMAND, text],
       [REDACT, ''],
     ]);
-  return withFields(field === 'rows' ? withKeys(scenario, null) : scenario, [[field, text]]);
+  return withFields(field === 'rows' ? withKeys(without(scenario, [REJECTED]), null) : scenario, [[field, text]]);
 }
 
 /**

@@ -97,6 +97,7 @@ pub(super) const FIELDS: &[Field] = &[
     list("shares", MAX_ENTRIES).holds(UserData::Keys),
     list("columns", MAX_COLUMNS),
     text("data"),
+    field("rejected", choice_of!("no", "yes")),
     field("workload", Values::Choice { ids: || Workload::IDS.into() }),
     integer("events", 1, MAX_EVENTS),
     integer("seed", 0, u32::MAX),

@@ -80,6 +80,7 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
             out.put("data", &data.len().to_string(), false);
         }
     }
+    out.put("rejected", "yes", !scenario.has_rejected_rows());
     out.text("patterns", &patterns, "");
     out.text("shares", &shares, "");
     let (draw, usual_draw) = (Draw::of(scenario), Draw::default());

@@ -1,0 +1,55 @@
+//! A sentence, legend or mark agrees with the chart or reply beside it.
+
+use copartition::{
+    report::{Report, report},
+    say::{Voice, Words},
+    scenario::{Lang, link},
+};
+
+fn read(fields: &str) -> Report {
+    let (scenario, issues) = link::read(&format!("v1:topics=1&{fields}"), None);
+    assert_eq!(issues, [], "{fields}");
+    report(&scenario, issues)
+}
+
+fn voice(report: &Report) -> Voice<'_> {
+    Voice::new(report, &Words::of(Lang::En))
+}
+
+#[test]
+fn the_number_of_keys_is_no_cause_of_skew_where_it_is_average() {
+    // Of two partitions, BBCA and BBRI share one, and TLKM and ANTM the other.
+    let cause = |rows: &str| voice(&read(&format!("a=2&panel=load&rows={rows}"))).sentence().rest.plain();
+    let by_weight = cause("BBCA,45;BBRI,40;TLKM,10;ANTM,5");
+    assert!(by_weight.starts_with("Several keys add up to 1.70×"), "{by_weight}");
+    let by_number = cause("BBCA,45;BBRI,40;TLKM,15");
+    assert!(by_number.contains("gets 2 of only 3 keys"), "{by_number}");
+}
+
+#[test]
+fn under_a_salt_the_legend_counts_small_buckets_among_the_other_keys() {
+    let has_entry = |salt: u32, text: &str| {
+        let report = read(&format!("a=6&a.salt={salt}&panel=load&patterns=t-<1..500>&shares=globex,40"));
+        voice(&report).legend().iter().any(|entry| entry.text == text)
+    };
+    assert!(has_entry(0, "other keys") && has_entry(4, "other keys, small buckets"));
+}
+
+#[test]
+fn a_script_with_an_undeclared_key_is_not_marked_as_running() {
+    let mark = |script: &str| {
+        let report = read(&format!("panel=redis&redis.command=EVAL \"return redis.call('get',{script})\" 1 bar 77"));
+        voice(&report).table("redis-command").unwrap().rows[0].mark
+    };
+    assert_eq!([mark("KEYS[1]"), mark("'cart:' .. ARGV[1]")], ["runs", ""]);
+}
+
+#[test]
+fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
+    let even = "a=2&panel=load&patterns=t-<1..500>&rows=acme";
+    assert!(!voice(&read(even)).has_reservation());
+    let report = read(&format!("{even}&rejected=yes"));
+    assert_eq!(voice(&report).sentence().lead.plain(), "This result omits the rejected rows.");
+    assert!(report.link.contains("&rejected=yes"), "{}", report.link);
+    assert!(!read("workload=orders&rejected=yes").link.contains("rejected"));
+}
