@@ -253,6 +253,7 @@ fn try_read_fields<'a>(
         scenario.data = Rc::new(read_rows("rows", columns, rows, &mut issues));
     } else if let Some(count) = absent {
         issue::record(&mut issues, "rows", "rows-not-in-link", count, "");
+        scenario.later_mut().has_rejected_rows = false;
     }
     observed.finish(&mut scenario, &mut issues);
     if !scenario.is_own {

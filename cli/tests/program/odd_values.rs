@@ -8,7 +8,7 @@ fn a_rejected_row_leads_an_even_load() {
     let load = |last| out("load - -p 6 --client java", Some(format!("tenant,count\n{rows}{last}").as_bytes()));
     assert!(load("mega,1.2M\n").contains("omits the rejected rows"));
     assert!(!load("").contains("omits"));
-    let with_other_keys = out("v1:topics=1&rejected=yes --keys - --json", Some(rows.as_bytes()));
+    let with_other_keys = out("v1:topics=1&rejected=yes - --json", Some(rows.as_bytes()));
     assert!(with_other_keys.contains("rows=t0,10;") && !with_other_keys.contains("rejected=yes"));
 }
 

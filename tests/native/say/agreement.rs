@@ -51,5 +51,8 @@ fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
     let report = read(&format!("{even}&rejected=yes"));
     assert_eq!(voice(&report).sentence().lead.plain(), "This result omits the rejected rows.");
     assert!(report.link.contains("&rejected=yes"), "{}", report.link);
-    assert!(!read("workload=orders&rejected=yes").link.contains("rejected"));
+    for other_keys in ["workload=orders", "data=9000"] {
+        let (scenario, _) = link::read(&format!("v1:{other_keys}&rejected=yes"), None);
+        assert!(!link::write(&scenario).0.contains("rejected"), "{other_keys}");
+    }
 }
