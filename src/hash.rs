@@ -4,7 +4,6 @@
 
 use alloc::string::String;
 
-mod blocks;
 pub mod boost;
 pub mod crc16;
 pub mod crc32;

@@ -5,8 +5,19 @@ use crate::project::{self, cargo, output};
 use crate::{Result, build, tools};
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
-const CORE: [&str; 9] =
-    ["copartition", "cfg-if", "crc", "crc-catalog", "crc32fast", "hash32", "libm", "seahash", "twox-hash"];
+const CORE: [&str; 11] = [
+    "copartition",
+    "cfg-if",
+    "crc",
+    "crc-catalog",
+    "crc32fast",
+    "hash32",
+    "libm",
+    "md5",
+    "seahash",
+    "sha1_smol",
+    "twox-hash",
+];
 
 /// Lints the native crates, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.
 pub fn clippy() -> Result {

@@ -48,6 +48,14 @@ fn shard(number: u32, first: u128, last: u128, is_closed: bool) -> Value {
 }
 
 const HALF: u128 = 1 << 127;
+/// Keys and their MD5, from Python's `hashlib`.
+const DIGESTS: [(&str, u128); 5] = [
+    ("BBCA", 0xc6a78bbd_8a60c2b4_ced63736_357d770d),
+    ("BBRI", 0xb1dfb984_8a81f8e2_31170d9e_c16d6b92),
+    ("TLKM", 0xed1340a8_04892805_2d410c5b_45ef1c22),
+    ("GOTO", 0x4b8bb3c9_4a9676b5_f34ace4d_7102e5b9),
+    ("é", 0x66ddcd97_cfdeabb2_f6fb8a99_9b4bc76f),
+];
 
 /// No emulator was asked about these: moto 5.2.5 sends records to the shard that was split.
 #[test]
@@ -57,8 +65,7 @@ fn a_key_is_in_the_open_shard_that_has_its_hash() {
         let shards = [shard(2, hash + 1, u128::MAX, false), shard(0, 0, u128::MAX, true), shard(1, 0, hash, false)];
         let (topic, issues) = paste(KINESIS, &json!({ "StreamDescription": { "Shards": shards } }).to_string());
         assert_eq!((issues, topic.partitions.get()), (Vec::new(), 2));
-        for key in ["BBCA", "BBRI", "TLKM", "GOTO", "é"] {
-            let digest = u128::from_be_bytes(md5::compute(key).0);
+        for (key, digest) in DIGESTS {
             assert_eq!(topic.place(Some(key.as_bytes())), Placement::At(u32::from(digest > hash)), "{key} {hash}");
         }
     }
