@@ -61,7 +61,8 @@ impl Answer {
         checks: Checks,
     ) -> Result<Self> {
         if output.rows.is_some() && (output.json || output.is_csv()) {
-            request.warn_unused("--rows", if output.json { "--json" } else { "--csv" });
+            let csv_flag = if output.spreadsheet { "--spreadsheet" } else { "--csv" };
+            request.warn_unused("--rows", if output.json { "--json" } else { csv_flag });
         }
         let defaults = if output.json || output.is_csv() { request.defaults_for_programs() } else { Defaults::Assumed };
         let listed = if output.json { usize::MAX } else { MAX_ROWS };

@@ -36,6 +36,8 @@ fn what_has_no_effect_is_named_and_fails_strict() {
         ("join 6 8 --key member-4471", None, "--key has no effect"),
         ("join 6:java 8:java --client kcat", None, "--client has no effect"),
         ("join 6 8 --json --rows 5", None, "--rows has no effect with --json"),
+        ("join 6 8 --csv --rows 5", None, "--rows has no effect with --csv"),
+        ("join 6 8 --spreadsheet --rows 5", None, "--rows has no effect with --spreadsheet"),
         ("join 6 8 --lang en --set lang=id", None, "field lang is ignored"),
         ("consumers 6 -n 2 --joined", None, "--joined has no effect"),
         ("load 6:java -p 8", Some("x\n"), "--partitions has no effect with 6"),
