@@ -13,13 +13,15 @@ pub struct Need {
     name: &'static str,
     is_met: fn() -> bool,
     apt: &'static [&'static str],
+    /// Whether the version that apt would install is recent enough.
+    is_apt_recent: fn() -> bool,
     dnf: &'static [&'static str],
     brew: &'static [&'static str],
     winget: &'static [&'static str],
 }
 
 const fn need(name: &'static str, is_met: fn() -> bool, apt: &'static [&'static str]) -> Need {
-    Need { name, is_met, apt, dnf: &[], brew: &[], winget: &[] }
+    Need { name, is_met, apt, is_apt_recent: || true, dnf: &[], brew: &[], winget: &[] }
 }
 
 pub const WASM_TARGET: Need = need(
@@ -28,6 +30,10 @@ pub const WASM_TARGET: Need = need(
     &[],
 );
 pub const NODE: Need = Need {
+    is_apt_recent: || {
+        printed("apt-cache", &["show", "--no-all-versions", "nodejs"])
+            .is_some_and(|record| offers_supported_node(&record))
+    },
     dnf: &["nodejs", "npm"],
     brew: &["node"],
     winget: &["OpenJS.NodeJS.LTS"],
@@ -109,6 +115,11 @@ fn is_supported_node(version: &str) -> bool {
     numbers[..] >= [20, 19][..]
 }
 
+/// Reads a package's record from `apt-cache show`, which has a line such as `Version: 18.20.4+dfsg-1~deb12u1`.
+fn offers_supported_node(record: &str) -> bool {
+    record.lines().filter_map(|line| line.strip_prefix("Version: ")).any(is_supported_node)
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Manager {
     Apt,
@@ -138,6 +149,7 @@ impl Manager {
 
     fn packages(self, needs: &[Need]) -> Vec<&'static str> {
         let packages = needs.iter().flat_map(|need| match self {
+            Self::Apt if !(need.is_apt_recent)() => &[],
             Self::Apt => need.apt,
             Self::Dnf => need.dnf,
             Self::Brew => need.brew,
@@ -151,9 +163,9 @@ impl Manager {
 pub fn require(needs: &[Need]) -> Result {
     let manager = Manager::of_system();
     let mut missing = unmet(needs);
-    let packages = Manager::Apt.packages(&missing);
-    if manager == Some(Manager::Apt) && !packages.is_empty() && printed("id", &["-u"]).is_some_and(|id| id == "0") {
-        if let Err(error) = install_with_apt(&packages) {
+    let has_packages = missing.iter().any(|need| !need.apt.is_empty());
+    if manager == Some(Manager::Apt) && has_packages && printed("id", &["-u"]).is_some_and(|id| id == "0") {
+        if let Err(error) = install_with_apt(&missing) {
             eprintln!("xtask: {error}");
         }
         missing = unmet(needs);
@@ -183,13 +195,15 @@ fn message(missing: &[Need], manager: Option<Manager>) -> String {
     lines.join("\n")
 }
 
-fn install_with_apt(packages: &[&str]) -> Result {
+fn install_with_apt(needs: &[Need]) -> Result {
     let apt = |action: &[&str], packages: &[&str]| {
         run(command("apt-get").arg("-q").args(action).args(packages).env("DEBIAN_FRONTEND", "noninteractive"))
     };
     let install = ["install", "-y", "--no-install-recommends"];
     apt(&["update"], &[])?;
-    apt(&install, packages)?;
+    // Only the updated lists tell which versions there are.
+    let packages = Manager::Apt.packages(needs);
+    apt(&install, &packages)?;
     if packages.contains(&"chromium") {
         // Optional: it only makes the tests faster, and Ubuntu does not have it.
         let _ = apt(&install, &[tools::HEADLESS_SHELL]);
@@ -199,11 +213,11 @@ fn install_with_apt(packages: &[&str]) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use super::{CHROME, CMAKE, Manager, NODE, Need, WEBKIT, is_supported_node, message, unmet};
+    use super::{CHROME, CMAKE, Manager, NODE, Need, WEBKIT, is_supported_node, message, offers_supported_node, unmet};
 
     #[test]
     fn one_message_lists_each_missing_program_once_with_the_command_of_the_system() {
-        let absent = |need| Need { is_met: || false, ..need };
+        let absent = |need| Need { is_met: || false, is_apt_recent: || true, ..need };
         let missing = unmet(&[absent(NODE), Need { is_met: || true, ..CMAKE }, absent(CHROME), absent(NODE)]);
         for (manager, command) in [
             (Manager::Apt, "sudo apt-get install nodejs npm chromium fonts-dejavu-core"),
@@ -222,6 +236,18 @@ mod tests {
         assert!(message(&[NODE, WEBKIT], Some(Manager::Brew)).ends_with("some of them, run:\n  brew install node"));
         assert!(!message(&[WEBKIT], Some(Manager::Brew)).contains("install"));
         assert!(!message(&[NODE], None).contains("install"));
+    }
+
+    #[test]
+    fn a_package_that_is_too_old_is_not_advised() {
+        let record = |version| format!("Package: nodejs\nVersion: {version}\nDepends: libc6 (>= 2.34)");
+        assert!(!offers_supported_node(&record("18.20.4+dfsg-1~deb12u1")));
+        assert!(offers_supported_node(&record("20.19.2+dfsg-1")));
+        let text = message(&[Need { is_apt_recent: || false, ..NODE }, CMAKE], Some(Manager::Apt));
+        assert!(
+            text.contains("nodejs.org") && text.ends_with("some of them, run:\n  sudo apt-get install cmake"),
+            "{text}"
+        );
     }
 
     #[test]
