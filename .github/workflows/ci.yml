@@ -7,7 +7,7 @@ on:
   schedule:
     - cron: "17 3 * * 1"
   workflow_dispatch:
-  # Pages calls this before it deploys.
+  # A release calls this first.
   workflow_call:
 
 permissions:

@@ -1,29 +1,32 @@
 name: Pages
 
 on:
-  push:
-    branches: ["**"]
-  workflow_dispatch:
+  workflow_run:
+    workflows: [CI]
+    types: [completed]
 
 permissions:
   contents: read
   pages: read
 
 concurrency:
-  group: pages-${{ github.ref }}
+  group: pages-${{ github.event.workflow_run.event }}-${{ github.event.workflow_run.head_branch }}
   cancel-in-progress: false
 
 jobs:
-  ci:
-    if: github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch
-    uses: ./.github/workflows/ci.yml
-
   build:
-    needs: ci
+    # A pull request from a fork can have a branch of the same name, so the event matters too.
+    if: >-
+      github.event.repository.has_pages
+      && github.event.workflow_run.conclusion == 'success'
+      && contains(fromJSON('["push", "workflow_dispatch"]'), github.event.workflow_run.event)
+      && github.event.workflow_run.head_branch == github.event.repository.default_branch
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
         with:
+          # The commit that passed, which may no longer be the newest.
+          ref: ${{ github.event.workflow_run.head_sha }}
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
