@@ -210,10 +210,7 @@ impl BackendTextStyle for TextStyle {
     }
 
     fn size(&self) -> f64 {
-        let size = self.font.size() * UNIT;
-        let scaled = size * TEXT_SCALE;
-        // Undo a rounding error, which the SVG would print as a font size of 104.00000000000001.
-        if scaled / TEXT_SCALE > size { scaled.next_down() } else { scaled }
+        self.font.size() * UNIT * TEXT_SCALE
     }
 
     fn anchor(&self) -> Pos {

@@ -106,7 +106,7 @@ pub(crate) fn finish(body: &str, look: &Look) -> String {
     ]
     .into_iter()
     .fold(String::from(body), |body, (from, to)| body.replace(from, to));
-    let body = merge_into_paths(&body);
+    let body = merge_into_paths(&round_font_sizes(&body));
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{}\" height=\"{}\" viewBox=\"0 0 {width} {height}\" \
          font-family=\"{}\" font-variant=\"tabular-nums\" stroke-linejoin=\"round\">{body}",
@@ -114,6 +114,17 @@ pub(crate) fn finish(body: &str, look: &Look) -> String {
         look.height,
         SANS.replace('"', "'"),
     )
+}
+
+/// Font sizes are whole units, but plotters' division leaves some as 119.99999999999999.
+fn round_font_sizes(body: &str) -> String {
+    const ATTRIBUTE: &str = " font-size=\"";
+    let mut parts = body.split(ATTRIBUTE);
+    let mut out = String::from(parts.next().unwrap_or_default());
+    for (size, rest) in parts.filter_map(|part| part.split_once('"')) {
+        let _ = write!(out, "{ATTRIBUTE}{}\"{rest}", size.parse().map_or(0.0, f64::round));
+    }
+    out
 }
 
 /// Rewrites polylines and rectangles as paths with relative coordinates, which halves their compressed size. Consecutive shapes with the

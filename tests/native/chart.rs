@@ -311,6 +311,13 @@ fn the_scale_of_the_load_has_a_few_lines_whatever_the_weights() {
 }
 
 #[test]
+fn an_svg_has_whole_font_sizes() {
+    let drawn = svg(Chart::Load, &reported("hot-region", None), &Told("").look(Chart::Load, WIDE));
+    let sizes: Vec<_> = drawn.split("font-size=\"").skip(1).map(|rest| rest.split('"').next().unwrap()).collect();
+    assert!(sizes.len() > 5 && sizes.iter().all(|size| size.parse::<u8>().is_ok_and(|size| size >= 96)), "{sizes:?}");
+}
+
+#[test]
 fn keys_do_not_break_out_of_an_svg() {
     let report = reported("v1:a=1&b=1", Some("</text><script>&\"' font-family=\"monospace\"\n\u{ffff}\n"));
     let drawn = svg(Chart::Slots, &report, &Told("").look(Chart::Slots, 920.0));
