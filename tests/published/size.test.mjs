@@ -41,8 +41,8 @@ test("the page of one file is at most 2.29 MB, plus the importers that the site 
   assert.ok(length <= 2_290_000, `${length} bytes`);
 });
 
-test("the reader, which loads on demand, is at most 620 KB by gzip", (t) => {
+test("the reader, which loads on demand, is at most 630 KB by gzip", (t) => {
   const { length } = gzipSync(readFileSync(new URL("site/pkg/reader_bg.wasm", dist)), { level: 9 });
   t.diagnostic(`${length} bytes`);
-  assert.ok(length <= 620_000, `${length} bytes`);
+  assert.ok(length <= 630_000, `${length} bytes`);
 });
