@@ -1,4 +1,4 @@
-// Records the README's animation and the guide's screenshot from a served page: node xtask/pack/recording.mjs URL
+// Records the README's animations and the guide's screenshot from a served page: node xtask/pack/recording.mjs URL
 // Needs Chromium and ffmpeg.
 
 import { execFileSync } from 'node:child_process';
@@ -41,6 +41,17 @@ await click('[data-act="adopt"]', 2);
 for (const seconds of [0.25, 1.5]) await click('[data-topic="b"] .step', seconds);
 await click('role=tab[name=/Redis/]', 2);
 await click('role=switch', 3);
+
+const records = await browser.newPage({ locale: 'en' });
+await records.goto(`${process.argv[2]}#v1:panel=records`);
+// Otherwise the credit has the address of this server.
+await records.locator('co-partition').evaluate((element) => element.setAttribute('full', 'about:blank'));
+await records.locator('[data-menu="share"]').click();
+const [download] = await Promise.all([
+  records.waitForEvent('download', { timeout: 0 }),
+  records.locator('[data-act="save-gif"]').click(),
+]);
+await download.saveAs('docs/records.gif');
 await browser.close();
 
 const palette = 'split[a][b];[a]palettegen=max_colors=64[p];[b][p]paletteuse=dither=none';
