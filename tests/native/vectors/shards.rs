@@ -50,11 +50,11 @@ fn shard(number: u32, first: u128, last: u128, is_closed: bool) -> Value {
 const HALF: u128 = 1 << 127;
 /// Keys and their MD5, from Python's `hashlib`.
 const DIGESTS: [(&str, u128); 5] = [
-    ("BBCA", 0xc6a78bbd_8a60c2b4_ced63736_357d770d),
-    ("BBRI", 0xb1dfb984_8a81f8e2_31170d9e_c16d6b92),
-    ("TLKM", 0xed1340a8_04892805_2d410c5b_45ef1c22),
-    ("GOTO", 0x4b8bb3c9_4a9676b5_f34ace4d_7102e5b9),
-    ("é", 0x66ddcd97_cfdeabb2_f6fb8a99_9b4bc76f),
+    ("BBCA", 0xc6a7_8bbd_8a60_c2b4_ced6_3736_357d_770d),
+    ("BBRI", 0xb1df_b984_8a81_f8e2_3117_0d9e_c16d_6b92),
+    ("TLKM", 0xed13_40a8_0489_2805_2d41_0c5b_45ef_1c22),
+    ("GOTO", 0x4b8b_b3c9_4a96_76b5_f34a_ce4d_7102_e5b9),
+    ("é", 0x66dd_cd97_cfde_abb2_f6fb_8a99_9b4b_c76f),
 ];
 
 /// No emulator was asked about these: moto 5.2.5 sends records to the shard that was split.
