@@ -103,6 +103,8 @@ test('a million keys scroll to the last, and a wheel skips none', { tag: '@full'
   await list.evaluate((list) => list.scrollTo(0, list.scrollHeight));
   await expect(list.getByRole('option', { name: 'user-999999' })).toBeInViewport();
   await list.evaluate((list) => list.scrollTo(0, list.scrollHeight / 2));
+  // The list corrects its scrollbar 150 ms after scrolling, which can cancel a wheel's step.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 200))));
   await settled(page);
   const row = list.getByRole('option', { name: await options(page).nth(15).locator('.name').textContent() });
   const { y } = await row.boundingBox();

@@ -13,15 +13,15 @@ async function typeAll(page) {
   await settled(page);
 }
 
-/** Runs in the page. Gives each canvas the texts of its last drawing, which starts by getting the context. */
+/** Runs in the page. Gives each canvas the texts of its last drawing, which starts by getting the context. A skipped drawing gets it too. */
 function recordTexts() {
   const [{ getContext }, { fillText }] = [HTMLCanvasElement.prototype, CanvasRenderingContext2D.prototype];
   HTMLCanvasElement.prototype.getContext = function (...options) {
-    this.texts = [];
+    this.nextTexts = [];
     return getContext.apply(this, options);
   };
   CanvasRenderingContext2D.prototype.fillText = function (text, ...position) {
-    this.canvas.texts.push(text);
+    (this.canvas.texts = this.canvas.nextTexts).push(text);
     fillText.call(this, text, ...position);
   };
 }
