@@ -148,3 +148,9 @@ test("TypeScript accepts the members that fe844d6d added", () => {
   const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
   assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
+
+test("the worker has no dynamic import, which Vite 7 and earlier cannot build", async () => {
+  const { metafile } = await build({ entryPoints: [join(installed, "keys/worker.js")], bundle: true, write: false, format: "esm", metafile: true, logLevel: "silent" });
+  const imports = Object.values(metafile.inputs).flatMap((input) => input.imports);
+  assert.deepEqual([...new Set(imports.map(({ kind }) => kind))], ["import-statement"]);
+});
