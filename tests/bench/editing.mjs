@@ -240,6 +240,7 @@ async function patterns(page, origin) {
     await page.locator('.add').waitFor();
     runs.push(await page.evaluate(timePattern, ['order-<1..1000000>', 1_000_000]));
   }
+  await page.getByRole('tab', { name: 'Load' }).click();
   await page.locator('.add').fill('globex,10%');
   await page.keyboard.press('Enter');
   await page.getByRole('slider', { name: 'Share of globex' }).waitFor();
