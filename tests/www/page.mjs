@@ -60,7 +60,8 @@ export class Page {
     store.dispatch = (action) => Store.prototype.dispatch.call(store, { at: this.#clock, ...action });
     const evaluator = (this.#evaluator = new Evaluator(store, session, { goesOn: ignore, end: ignore }));
     const loop = { ask: ignore, askLater: ignore, expect: ignore };
-    this.actions = actionsOf({ host, store, session, evaluator, loop, pointer: new Pointer(), room: { tell: ignore } });
+    this.controller = { host, store, session, evaluator, loop, pointer: new Pointer(), room: { tell: ignore } };
+    this.actions = actionsOf(this.controller);
     this.importer = new Importer(this.actions, new DataReader(), ignore, new AbortController().signal);
     this.do({ type: 'restore', scenario: fromLink(link) });
   }

@@ -57,6 +57,34 @@ test('rejected rows qualify a load in its link and after edits, until the keys a
     }
 });
 
+test('reading an added list again leaves the rejected rows of the keys before it', async () => {
+  const rows = Array.from({ length: 600 }, (_, id) => `t${id},10\n`).join('');
+  for (const [last, isRejected] of [
+    ['mega,1.2M\n', true],
+    ['', false],
+  ]) {
+    const opened = await new Page('v1:topics=1&panel=load').paste(new File([rows, last], 'a.csv'));
+    for (const page of [new Page(opened.report.link), opened]) {
+      await page.paste(rows.replaceAll('t', 'u') + 'giga,1.2G\n');
+      assert.match(page.report.link, /rejected=yes/);
+      await page.importer.reread({ form: 'lines' });
+      assert.equal(page.do().report.keys.distinct, 1201);
+      assert.equal(page.report.link.includes('rejected'), isRejected);
+    }
+  }
+});
+
+test('an added list that is read again as a table says that it replaced the keys before it', async () => {
+  for (const [page, notice] of [
+    [new Page().do({ type: 'new' }).type('mine'), 'page.replaced'],
+    [new Page(), ''],
+  ]) {
+    await page.paste('oak,5\nelm,7\nfir,9\n');
+    await page.importer.reread({ weight: 'none' });
+    assert.deepEqual([page.do().keyNames, page.controller.notice], [['oak', 'elm', 'fir'], notice]);
+  }
+});
+
 test('a typed key joins the example and is pinned, until the user keeps only the typed keys', () => {
   const page = new Page().type('cust-88213,5');
   const pinned = page.report.keys.rows.find(({ id }) => id === page.report.settings.pin);

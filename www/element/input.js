@@ -59,7 +59,7 @@ export function inputActions(controller, send) {
     const keys = first && joined(first, added ?? new Uint8Array());
     const hadOwnKeys = !store.scenario.example && report.keys.distinct > 0;
     send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
-    if (hadOwnKeys && decision.effect === 'replace' && !input.asked && !input.isFile)
+    if (hadOwnKeys && decision.effect === 'replace' && (!input.asked || earlier?.length) && !input.isFile)
       controller.notice = session.words?.text('page.replaced') ?? '';
     const hadPrefixes = hadOwnKeys && report.settings.panel === 'redis' && valueOf(report.link, READING) === 'patterns';
     if (hadPrefixes && input.kind === 'key' && valueOf(linkOf(store.scenario), READING) !== 'patterns')

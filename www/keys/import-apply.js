@@ -1,7 +1,8 @@
 // Gives the scenario the keys or records of an import.
 
-import { bytesOf } from '../base/fields.js';
+import { bytesOf, hasField } from '../base/fields.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
+import { REJECTED } from '../state/scenario.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./import.js').Import} Import */
@@ -28,24 +29,28 @@ function classified({ name, isRedis, extra, shape: { columns, header, proposal }
   return { ...facts, kind: isTable ? 'table' : 'list', isWeighted };
 }
 
+/** @param {Actions} actions */
+const hasRejected = (actions) => hasField(actions.current().report.link, [REJECTED]);
+
 /** Applies pasted text as typed lines. @param {Actions} actions @param {Read} next @param {string} text */
 export function applyLines(actions, next, text) {
   const bytes = bytesOf(text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n'));
+  const hadRejected = hasRejected(actions);
   const joined = actions.take({ ...classified(next), kind: 'list', isGuessed: false, bytes, asked: next.asked });
-  Object.assign(next, { joined, key: '', previous: actions.report() });
+  Object.assign(next, { joined, hadRejected, key: '', previous: actions.report() });
 }
 
 /** @param {Actions} actions @param {Read} next @param {Uint8Array} bytes its table, with the candidates that are counted @param {boolean} hasCandidates */
 export function applyTable(actions, next, bytes, hasCandidates) {
-  const { shape, joined: earlier } = next;
+  const { shape, joined: earlier, hadRejected = hasRejected(actions) } = next;
   const [place] = shape.proposal.columns;
   // A topic without a key column uses the first.
   const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
   const [previous, isOwn, isReread] = [actions.current().report, !actions.isExample(), next.key !== undefined];
   const column = key === next.key && !hasCandidates ? null : key;
   const asked = isReread ? (earlier ? 'add' : 'replace') : next.asked;
-  const joined = actions.take({ ...classified(next), bytes, column, isReread, asked }, { earlier });
-  Object.assign(next, { joined, key, previous, fingerprint: undefined });
+  const joined = actions.take({ ...classified(next), bytes, column, isReread, hadRejected, asked }, { earlier });
+  Object.assign(next, { joined, hadRejected, key, previous, fingerprint: undefined });
   // An example gives way to one topic. A second sample may be another topic's or belong with the first, so the user is asked.
   const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a ? null : 'a'));
   if (topic) assignRecords(actions, next, topic);

@@ -23,6 +23,7 @@
  * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {'replace'} [asked] set for a paste over the editor's text
  * @property {Uint8Array | null} [joined] the keys that it was added to
+ * @property {boolean} [hadRejected] whether the keys before it lacked rejected rows
  * @property {number[]} [extra] the columns that the user keeps in the same rows as the key
  * @property {number[]} [added] the columns that the user added to the candidate keys
  * @property {import('./candidates.js').CandidateColumns} [candidates] absent if the rows keep further columns

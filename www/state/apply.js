@@ -35,10 +35,10 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
  * @param {{input: Input, decision: import('./decide.js').Decision, keys: Uint8Array | null}} change `keys` are those that stay, followed by the input's; `null` if the list is the same
  */
 export function withInput(scenario, { input, decision: { effect, topics, panel, pins }, keys }) {
-  const { kind, line = '', key, bytes, isFile, isScan, isReread } = input;
+  const { kind, line = '', key, bytes, isFile, isScan, isReread, hadRejected } = input;
   let next = effect === 'join' ? scenario : owned(scenario, topics);
   if (effect === 'replace') next = replaced(next, input);
-  if (effect === 'replace' || isReread) next = scenarios.without(next, [scenarios.REJECTED]);
+  if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, [scenarios.REJECTED]);
   if (keys) next = scenarios.withKeys(next, keys);
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };

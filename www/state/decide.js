@@ -19,6 +19,7 @@ import { guessesReading } from './prefixes.js';
  * @property {boolean} [isScan] whether the keys are complete Redis keys
  * @property {boolean} [isGuessed] whether the key column is a guess
  * @property {boolean} [isReread] whether it was read before, with other options
+ * @property {boolean} [hadRejected] whether the keys lacked rejected rows before it was first read
  * @property {string | null} [column] the key column; `null` keeps those of the topics
  * @property {string} [format] the key format of binary keys
  * @property {string} [counted] the link in the header of a table of record counts
