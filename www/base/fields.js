@@ -128,3 +128,6 @@ export function encodeValue(text) {
   }
   return value;
 }
+
+/** The link field that says that the keys lack rejected rows. */
+export const REJECTED = 'rejected';

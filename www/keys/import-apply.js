@@ -1,8 +1,7 @@
 // Gives the scenario the keys or records of an import.
 
-import { bytesOf, hasField } from '../base/fields.js';
+import { REJECTED, bytesOf, hasField } from '../base/fields.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
-import { REJECTED } from '../state/scenario.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./import.js').Import} Import */

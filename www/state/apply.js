@@ -1,6 +1,6 @@
 // Applies input to a scenario, as `decide` has decided.
 
-import { linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
+import { REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { owned } from './own.js';
 import * as scenarios from './scenario.js';
@@ -38,7 +38,7 @@ export function withInput(scenario, { input, decision: { effect, topics, panel, 
   const { kind, line = '', key, bytes, isFile, isScan, isReread, hadRejected } = input;
   let next = effect === 'join' ? scenario : owned(scenario, topics);
   if (effect === 'replace') next = replaced(next, input);
-  if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, [scenarios.REJECTED]);
+  if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, [REJECTED]);
   if (keys) next = scenarios.withKeys(next, keys);
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };

@@ -1,6 +1,6 @@
 // What each of the user's actions does to a scenario.
 
-import { fieldNames, hasField, valueOf } from '../base/fields.js';
+import { REJECTED, fieldNames, hasField, valueOf } from '../base/fields.js';
 import { withInput } from './apply.js';
 import { blank, owned } from './own.js';
 import * as scenarios from './scenario.js';
@@ -25,7 +25,7 @@ import * as scenarios from './scenario.js';
  * `type` is the text of the key editor, and `amend` the same keys with one line changed.
  */
 
-const { REJECTED, keyOf, rewound } = scenarios;
+const { keyOf, rewound } = scenarios;
 
 /** Fields that leave a replay's place alone. */
 const NAVIGATION = ['panel', ...scenarios.PREFERENCES];

@@ -1,6 +1,7 @@
 // A scenario as one immutable value, and the changes that can be made to it. No function here touches the DOM or the engine.
 
 import {
+  REJECTED,
   bytesOf,
   fieldNames,
   fieldsOf,
@@ -72,8 +73,6 @@ export const STEP = 'records.step';
 export const COMMAND = 'redis.command';
 /** The link field that removes the values from the commands before it. */
 export const REDACT = 'redis.redact';
-/** The link field that says that the keys lack rejected rows. */
-export const REJECTED = 'rejected';
 /** The counts that an own scenario can leave open. */
 const COUNT = /^(a|b|t\d+|members|masters)$/;
 
