@@ -191,12 +191,15 @@ for (const ratio of [1, 1.5, 2, 3]) {
 
 test("a matrix of 256 by 256 is one blit", { tag: "@full" }, async ({ page }) => {
   await page.addInitScript(() => {
-    window.painted = {};
-    // Each drawing begins with a transform.
+    window.draws = [];
     for (const name of ["setTransform", "putImageData", "fillRect", "stroke", "fill"]) {
       const real = CanvasRenderingContext2D.prototype[name];
       CanvasRenderingContext2D.prototype[name] = function (...given) {
-        if (this.canvas.dataset.chart === "matrix") window.painted[name] = (window.painted[name] ?? 0) + 1;
+        if (this.canvas.dataset.chart === "matrix") {
+          // Each draw begins with a transform. If the chart has not changed, nothing follows.
+          if (name === "setTransform") window.draws.push({ blits: 0, shapes: 0 });
+          else window.draws.at(-1)[name === "putImageData" ? "blits" : "shapes"]++;
+        }
         return real.apply(this, given);
       };
     }
@@ -204,12 +207,15 @@ test("a matrix of 256 by 256 is one blit", { tag: "@full" }, async ({ page }) =>
   const keys = Array.from({ length: 3000 }, (_, n) => `user-${n}`).join(";");
   await open(page, `v1:a=256&b=256&panel=alignment&rows=${keys}`, false);
   await expect(page.locator(".says")).toContainText("3,000 keys");
-  await page.evaluate(() => { window.painted = {}; });
+  await page.evaluate(() => { window.draws = []; });
   await page.locator("co-partition").evaluate((element) => element.edit("b", "255"));
-  await expect.poll(() => page.evaluate(() => window.painted.putImageData ?? 0)).toBeGreaterThan(0);
-  const { setTransform, putImageData, fillRect = 0, stroke = 0, fill = 0 } = await page.evaluate(() => window.painted);
-  expect(putImageData).toBe(setTransform);
-  expect((fillRect + stroke + fill) / setTransform).toBeLessThan(600);
+  const renders = () => page.evaluate(() => window.draws.filter(({ blits, shapes }) => blits + shapes > 0));
+  await expect.poll(renders).not.toEqual([]);
+  await settled(page);
+  for (const { blits, shapes } of await renders()) {
+    expect(blits).toBe(1);
+    expect(shapes).toBeLessThan(600);
+  }
 });
 
 test("at rest, the report has every row and the sections of closed panels, also in a static figure", async ({ page }) => {
