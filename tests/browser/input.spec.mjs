@@ -137,3 +137,18 @@ test('records replace the topics of the example', { tag: '@full' }, async ({ pag
   await expect(page.locator('.assumed')).toContainText('covers 7 of 12 partitions');
   expect(await settings(page)).toMatchObject({ topics: 1, a: { name: 'my-topic', partitions: 12, client: 'java' } });
 });
+
+test('the review says when another reading has replaced the earlier keys', async ({ page }) => {
+  await open(page, 'v1:origin=own&topics=1&a=6&rows=mine', false);
+  await paste(page, '"oak",5\n"elm",7\n"fir",9\n');
+  await page.locator('[data-act="review"]').first().click();
+  const notice = page.locator('.import .issue');
+  const header = page.getByLabel('First row is a header');
+  await expect(header).toBeVisible();
+  await expect(notice).toBeHidden();
+  await header.click();
+  await expect(notice).toBeVisible();
+  await expect(notice).toHaveText('This replaced your keys. Undo restores them.');
+  await page.locator('[data-act="undo"]').click();
+  await expect(sentence(page)).toContainText('4 keys');
+});

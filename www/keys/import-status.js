@@ -103,6 +103,8 @@ export class ImportStatus {
   #key = [];
   #showsCandidates = false;
   #keyCount = 0;
+  /** The page's notice, which the review hides. */
+  #notice = '';
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
   /** @type {Offers | null} */
@@ -128,7 +130,8 @@ export class ImportStatus {
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ report, words, offers }) {
+  update({ report, words, offers, notice }) {
+    this.#notice = notice;
     this.#offers = offers;
     this.#words = words;
     this.#topics = topicsOf(report);
@@ -208,7 +211,8 @@ export class ImportStatus {
       ...(warning ? [warningLine(warning, words)] : []),
       ...(table?.seen && !current.topic ? [this.#topicQuestion(current, words)] : []),
     ]);
-    if (!this.review.hidden) this.#view?.update({ current, name, line, topics: this.#topics, words });
+    if (!this.review.hidden)
+      this.#view?.update({ current, name, line, notice: this.#notice, topics: this.#topics, words });
   }
 
   /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Words} words */

@@ -6,7 +6,7 @@ import { MAX_COLUMNS } from './import.js';
 
 /** @typedef {import('./import.js').Import} Import */
 /** @typedef {import('../base/words.js').Words} Words */
-/** @typedef {{current: Import, name: string, line: string, topics: {id: string, name: string}[], words: Words}} State */
+/** @typedef {{current: Import, name: string, line: string, notice: string, topics: {id: string, name: string}[], words: Words}} State */
 
 const FORMATS =
   'raw lines comma semicolon tab bar kcat kcat-length record consumer-record json json-values json-array json-array-values json-map grid spaces gaps count-first count-last named list replies'.split(
@@ -160,7 +160,7 @@ export class ImportView {
 
   /** @param {State} state */
   update(state) {
-    const { current, name, line, words } = state;
+    const { current, name, line, notice, words } = state;
     const isBusy = this.#importer.progress !== null;
     if (!isBusy) {
       // Without the source, skipped rows are still listed by number.
@@ -176,6 +176,7 @@ export class ImportView {
         el('button', { type: 'button', class: 'plain', 'data-act': 'done' }, words.text('import.done')),
       ),
       el('p', { role: 'status', 'aria-busy': String(isBusy) }, line),
+      el('p', { class: 'issue', role: 'status', hidden: !notice }, notice),
       el('div', { class: 'options' }, ...settings(state)),
       el('h3', {}, words.text('import.firstRows')),
       preview(state),
