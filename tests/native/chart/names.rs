@@ -8,7 +8,7 @@ use copartition::{
 };
 use proptest::{collection::vec, prelude::*, sample::select};
 
-use super::{Drawn, Told, check, record, reported, scale::could_be, texts};
+use super::{Drawn, Told, check, overlap, record, reported, scale::could_be, texts};
 use crate::support::strategy::seeded;
 
 /// The widths of a key's character and of a topic's, in CSS pixels, rounded up.
@@ -159,4 +159,23 @@ fn a_change_to_one_topic_never_recolours_the_other() {
         drawn.iter().filter(|mark| matches!(mark, Drawn::Fill(fill) if *fill == off)).count()
     };
     assert!(off_marks(6) > 0 && (1..=24).all(|b| off_marks(b) == off_marks(6)));
+}
+
+#[test]
+fn the_name_of_a_marked_key_covers_no_partition_number() {
+    let keys: Vec<_> = (0..12).map(|id| format!("commerce.customer.profile.eu-central.{id:04}@example.org")).collect();
+    let reader = "v1:yours=commerce.customer.profile.ap-southeast.7731@example.org";
+    let marked = (0..12).map(|id| ("v1:", format!("pin=key:{id}"))).chain([(reader, String::new())]);
+    for (link, told) in marked {
+        for width in [358.0, 664.0] {
+            let report = reported(link, Some(&keys.join("\n")));
+            let texts = texts(Chart::Mapping, &report, &Told(&told).look(Chart::Mapping, width));
+            let (numbers, others): (Vec<_>, Vec<_>) = texts.iter().partition(|(text, _)| text.parse::<u32>().is_ok());
+            assert!(numbers.len() >= 6 + 8, "{texts:?}");
+            for (name, area) in others {
+                let covered = numbers.iter().find(|(_, number)| overlap(area, number));
+                assert_eq!(covered, None, "{name} with {link} {told} at {width} px");
+            }
+        }
+    }
 }
