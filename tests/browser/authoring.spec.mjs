@@ -28,6 +28,9 @@ test('a two-step lesson with own keys needs no syntax', async ({ page }) => {
   await open(page, 'v1:a=4&b=5&a.name=rides&b.name=fares&rows=oslo,6;bergen,3;bodo,1', false);
   const first = await capture(page);
   await first.locator('input[data-field="b"]').fill('4');
+  await expect(first).toContainText('not in the lesson yet');
+  await button(page, 'Add another view').click();
+  await expect(button(first, 'Add as a change to try')).toBeFocused();
   await button(first, 'Add as a change to try').click();
   await expect(first.locator('.recorded li')).toContainText(['fares: 4 partitions → 3 of 3']);
   await expect(first.locator('input[data-field="b"]')).toHaveValue('5');

@@ -194,8 +194,10 @@ export class Composer {
     this.#edited(true);
   }
 
-  /** Returns to the page, where the author sets up the next scenario. */
+  /** Returns to the page, where the author sets up the next scenario. A change that is not in the lesson yet would be lost. */
   #leave() {
+    const pending = /** @type {HTMLElement | null} */ (this.element.querySelector('.pending button'));
+    if (pending) return pending.focus();
     this.#edited(false);
     this.#lesson.close();
   }
