@@ -29,6 +29,8 @@ const MIN_ROW_HEIGHT: f64 = 16.0;
 const MAX_ROW_HEIGHT: f64 = 44.0;
 const ROW_GAP: f64 = 2.0;
 const PADDING: f64 = 8.0;
+/// Between the middles of a name and of a share below it.
+const LINE_HEIGHT: f64 = 15.0;
 const MAX_COLUMN_WIDTH: f64 = 220.0;
 /// Between two columns, as a fraction of the chart's width.
 const GAP_FRACTION: f64 = 0.14;
@@ -157,9 +159,14 @@ fn draw_column(pen: &mut Pen, column: &Column, title: &str, area: Rect, gap: f64
 
     let (x, anchor) = if is_last { (area.right(), Anchor::End) } else { (area.x, Anchor::Start) };
     pen.text((x, top - TITLE_HEIGHT / 2.0), anchor, Font::STRONG, theme.ink, title);
+    let is_crowded = |item: &Item| {
+        let share_width = item.share.map_or(0.0, |share| Font::STRONG.text_width(&number::percent(share, labels)));
+        item.share.is_some() && Font::KEY.text_width(&item.name) + share_width + PADDING > area.width
+    };
+    let has_two_lines = row(0).height >= 2.0 * LINE_HEIGHT && items.iter().any(is_crowded);
     for (index, item) in items.iter().enumerate() {
         let rect = row(index);
-        draw_item(pen, item, rect, column);
+        draw_item(pen, item, rect, column, has_two_lines);
         if !is_last {
             let (from, to) = (rect.right() + ROW_GAP, rect.right() + gap * STUB_FRACTION);
             pen.dashed_hline(from, to, rect.center_y(), STUB_STROKE, theme.ink3, RANDOM_DASH);
@@ -171,16 +178,19 @@ fn draw_column(pen: &mut Pen, column: &Column, title: &str, area: Rect, gap: f64
     }
 }
 
-/// A box with a name. A share fills that part of it.
-fn draw_item(pen: &mut Pen, item: &Item, rect: Rect, column: &Column) {
-    let (theme, y) = (pen.theme, rect.center_y());
+/// A box with a name. A share fills that part of it, and is written beside or below the name.
+fn draw_item(pen: &mut Pen, item: &Item, rect: Rect, column: &Column, has_two_lines: bool) {
+    let offset = if has_two_lines { LINE_HEIGHT / 2.0 } else { 0.0 };
+    let (theme, y) = (pen.theme, rect.center_y() - offset);
     pen.fill_rect(rect, theme.sunken);
     let mut room = rect.width - 2.0 * PADDING;
     if let Some(share) = item.share {
         let text = number::percent(share, &pen.look.labels);
         pen.fill_rect(Rect { width: rect.width * share, ..rect }, theme.line2);
-        pen.text_right((rect.right() - PADDING / 2.0, y), Font::STRONG, theme.ink, &text);
-        room -= Font::STRONG.text_width(&text);
+        pen.text_right((rect.right() - PADDING / 2.0, rect.center_y() + offset), Font::STRONG, theme.ink, &text);
+        if !has_two_lines {
+            room -= Font::STRONG.text_width(&text);
+        }
     }
     if column.is_keys {
         let others = column.items.iter().map(|item| &*item.name);

@@ -394,6 +394,7 @@ fn the_concealed_chart_shows_the_givens() {
     for (fields, givens) in [
         ("panel=load&topics=1&rows=oak,70;elm,30", &["oak", "70%", "elm", "30%", "partition 5", "?"][..]),
         ("panel=load&topics=1&a=100", &["partition 0", "+85"]),
+        ("panel=lag&topics=1&rows=jakarta,72;surabaya,28", &["jakarta", "72%", "surabaya", "28%", "consumer 2"]),
         ("panel=consumers&members=4", &["consumer 3", "partition 7"]),
         ("panel=redis&redis.a=a:<key>&redis.b=b:<key>&rows=x", &["a:x", "b:x", "master 2"]),
         ("panel=change&b=6&change=12", &["BBCA", "11", "?"]),
