@@ -33,7 +33,9 @@ test('a change applies from the current second, and Play pauses off screen', asy
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'growing-lag', false);
   const [play, time] = [page.locator('[data-act="play"]'), page.locator('.player input')];
+  await expect(play).toHaveText('First 10 s');
   await play.click();
+  await expect(play).toHaveText('Advance 10 s');
   await field(page, 'members').fill('12');
   await expect(sentence(page)).toContainText('Lag grows by 216 records/s.');
   await expect(time).toHaveValue('10');

@@ -38,3 +38,12 @@ fn the_legend_of_one_topic_promises_shares_only_for_weighted_keys() {
     let has_shares = |rows| said(&format!("topics=1&rows={rows}")).legend[0].text.contains("share");
     assert_eq!(["a;b;c", "a,5;b;c"].map(has_shares), [false, true]);
 }
+
+#[test]
+fn a_plan_that_leaves_consumers_idle_says_so() {
+    let names_idle = |members| {
+        let plan = said(&format!("topics=1&a=4&rows=&panel=plan&rate=1000&capacity=600&members={members}"));
+        plan.assumed.plain().contains("some are idle")
+    };
+    assert_eq!([4, 12].map(names_idle), [false, true]);
+}
