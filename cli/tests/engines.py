@@ -54,7 +54,7 @@ for language, text in blocks:
     elif language == "sh":
         subprocess.run(["sh", "-c", text], check=True)
     elif language == "sql":
-        connection = chdb.connect(str(pathlib.Path.cwd()))
+        connection = chdb.connect(f"{pathlib.Path.cwd()}?user_scripts_path={pathlib.Path('user_scripts').resolve()}")
         found.write_text(connection.query(text, "CSVWithNames").data())
         connection.close()
     else:

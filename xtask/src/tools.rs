@@ -106,7 +106,8 @@ pub const FONTS: [&str; 2] = ["Noto Sans", "Roboto"];
 
 /// A Python with query engines, for the recipes of `docs/any-size.md`; Spark needs Java beside it.
 pub fn engines() -> Result<PathBuf> {
-    const PACKAGES: [&str; 5] = ["pyspark==4.3.0", "pandas==3.1.2", "chdb==4.5.1", DUCKDB, "polars==2.2.0"];
+    const PACKAGES: [&str; 6] =
+        ["pyspark==4.3.0", "pandas==3.1.2", "chdb==4.5.1", "chdb-core==26.12.0", DUCKDB, "polars==2.2.0"];
     python_with(&PACKAGES)
 }
 
