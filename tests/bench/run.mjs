@@ -166,7 +166,7 @@ For one topic, \`inspect\` uses ${mebibytes(inspect.one.bytes)} MiB and kcat ${m
 
 ## Page load
 
-Milliseconds over 15 loads, with a fresh browser, no cache and a local server. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip.
+Milliseconds over 15 loads, with a fresh browser, no cache and a local server. The phone is 390 px wide, with 4× CPU throttling, 9 Mbit/s, 60 ms latency and gzip. Tasks under 50 ms are omitted.
 
 ${table(['page', 'first paint', 'takes input', 'interactive', 'longest task'], loads)}
 
