@@ -8,7 +8,7 @@ import { Importer } from './importer.js';
 import { UnrecognisedView } from './unrecognised-view.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
-/** @typedef {import('../base/engine.js').Offers} Offers */
+/** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./import.js').Import} Import */
 
 /** This many line numbers are listed per diagnostic. */
@@ -84,6 +84,22 @@ const progressParts = ({ bytes, of }, name, line, words) => [
   el('p', {}, line),
 ];
 
+/** Asks which topic the records belong to. @param {Import} current @param {Now} now */
+function topicQuestion({ earlier }, { report, words }) {
+  const topics = topicsOf(report);
+  const choices = earlier?.topic
+    ? [button('combine', words.text('import.combine', { topic: earlier.topic.name }))]
+    : [];
+  if (topics.length > 4) choices.push(button('review', words.text('import.review')));
+  else if (topics.length > 1) choices.push(...topics.map(({ id, name }) => button('assign', name, id)));
+  else if (topics.length > 0)
+    choices.push(
+      button('assign', words.text('import.replace', { topic: topics[0].name }), topics[0].id),
+      button('assign-new', words.text('import.otherTopic')),
+    );
+  return el('p', {}, el('span', {}, words.text('import.whichTopic')), ...choices);
+}
+
 /** The key columns, if the user has selected others since the import. @param {Import} current @param {readonly string[]} key */
 function changedKey({ shape, extra }, key) {
   const places = key.map((name) => placeOf(shape, name));
@@ -95,20 +111,10 @@ function changedKey({ shape, extra }, key) {
 export class ImportStatus {
   #actions;
   #signal;
-  /** @type {Words | null} */
-  #words = null;
-  /** @type {{id: string, name: string}[]} */
-  #topics = [];
-  /** The key columns of the topic that Load shows. @type {readonly string[]} */
-  #key = [];
-  #showsCandidates = false;
-  #keyCount = 0;
-  /** The page's notice, which the review hides. */
-  #notice = '';
+  /** @type {Now | null} */
+  #now = null;
   /** @type {import('./import-view.js').ImportView | null} */
   #view = null;
-  /** @type {Offers | null} */
-  #offers = null;
 
   /** @param {import('./imports.js').Imports} imports has the elements to fill @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
   constructor(imports, actions, signal) {
@@ -129,16 +135,10 @@ export class ImportStatus {
     this.review.addEventListener('keydown', ({ key }) => key === 'Escape' && this.#closeReview(), { signal });
   }
 
-  /** @param {import('../element/now.js').Now} now */
-  update({ report, words, offers, notice }) {
-    this.#notice = notice;
-    this.#offers = offers;
-    this.#words = words;
-    this.#topics = topicsOf(report);
-    this.#key = report.settings[report.load.of].key;
-    this.#showsCandidates = report.load.candidates !== undefined;
-    this.#keyCount = report.keys.distinct;
-    this.importer.follow(report);
+  /** @param {Now} now */
+  update(now) {
+    this.#now = now;
+    this.importer.follow(now.report);
     this.#render();
   }
 
@@ -165,7 +165,9 @@ export class ImportStatus {
       const { ImportView } = await import('./import-view.js');
       this.#view ??= new ImportView(this.review, this.importer, this.#signal);
     } catch {
-      patch(this.warnings, [el('p', {}, this.#words?.text('state.missing', { file: 'keys/import-view.js' }) ?? '')]);
+      patch(this.warnings, [
+        el('p', {}, this.#now?.words.text('state.missing', { file: 'keys/import-view.js' }) ?? ''),
+      ]);
       return;
     }
     this.review.hidden = false;
@@ -179,20 +181,20 @@ export class ImportStatus {
   }
 
   #render() {
-    const [words, { current, progress }] = [this.#words, this.importer];
-    if (words && this.#offers) this.unrecognised.update(current?.unrecognised, words, this.#offers);
-    if (!current || !words) {
+    const [now, { current, progress }] = [this.#now, this.importer];
+    if (now) this.unrecognised.update(current?.unrecognised, now.words, now.offers);
+    if (!current || !now) {
       this.summary.hidden = this.review.hidden = true;
       for (const part of [this.summary, this.source, this.warnings]) patch(part, []);
       return;
     }
-    const { table } = current;
+    const [{ table }, { report, words }] = [current, now];
     const name = current.name || words.text('data.pasted');
     const failure = failureText(current, words);
-    const key = changedKey(current, this.#key);
+    const key = changedKey(current, report.settings[report.load.of].key);
     const reading = table && key ? JSON.stringify({ ...JSON.parse(table.reading), key }) : table?.reading;
     // Only the first notice is shown. The cards of Load already ask which column is the key.
-    const isKeySettled = key !== null || this.#showsCandidates;
+    const isKeySettled = key !== null || report.load.candidates !== undefined;
     // The notes name the rejected rows.
     const said = [isKeySettled && 'key-column', table?.notes.length && 'rejected'];
     const warning = table?.warnings.find(({ kind }) => !said.includes(kind));
@@ -203,45 +205,28 @@ export class ImportStatus {
     this.summary.hidden = !progress && !failure;
     setAttribute(this.summary, 'aria-label', words.text('data.label', { name }));
     patch(this.summary, progress ? progressParts(progress, name, line, words) : failed());
-    patch(this.source, this.#sourceParts(current, name, progress ? '' : line, words));
+    patch(this.source, this.#sourceParts(current, name, progress ? '' : line, now));
     patch(this.warnings, [
       ...failed(),
       ...notesLine(current, words),
       ...(current.mayBeRedis && !progress ? [redisOffer(words)] : []),
       ...(warning ? [warningLine(warning, words)] : []),
-      ...(table?.seen && !current.topic ? [this.#topicQuestion(current, words)] : []),
+      ...(table?.seen && !current.topic ? [topicQuestion(current, now)] : []),
     ]);
-    if (!this.review.hidden)
-      this.#view?.update({ current, name, line, notice: this.#notice, topics: this.#topics, words });
+    if (!this.review.hidden) this.#view?.update({ ...now, current, name, line });
   }
 
-  /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Words} words */
-  #sourceParts({ shape, table, joined }, name, line, words) {
+  /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Now} now */
+  #sourceParts({ shape, table, joined }, name, line, { report: { keys }, words }) {
     const isRead = Boolean(shape && table?.rowsRead);
     const status = el('span', { class: 'said hidden', role: 'status' }, isRead ? line : '');
     if (!isRead) return [status];
     const title = `${words.text('import.review')}. ${line}`;
-    const count = joined?.length ? '' : words.text('import.keys', { n: this.#keyCount }, this.#keyCount);
+    const count = joined?.length ? '' : words.text('import.keys', { n: keys.distinct }, keys.distinct);
     return [
       status,
       el('button', { type: 'button', class: 'link under', 'data-act': 'review', title }, name),
       el('span', {}, this.importer.isCounting ? words.text('import.counting') : count),
     ];
-  }
-
-  /** @param {Import} current @param {Words} words */
-  #topicQuestion({ earlier }, words) {
-    const [first, second] = this.#topics;
-    const choices = earlier?.topic
-      ? [button('combine', words.text('import.combine', { topic: earlier.topic.name }))]
-      : [];
-    if (this.#topics.length > 4) choices.push(button('review', words.text('import.review')));
-    else if (second) choices.push(...this.#topics.map(({ id, name }) => button('assign', name, id)));
-    else if (first)
-      choices.push(
-        button('assign', words.text('import.replace', { topic: first.name }), first.id),
-        button('assign-new', words.text('import.otherTopic')),
-      );
-    return el('p', {}, el('span', {}, words.text('import.whichTopic')), ...choices);
   }
 }

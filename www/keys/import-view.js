@@ -1,12 +1,12 @@
 // The import view: the first rows with a role selector above each column, and the skipped rows with their reasons. Loaded on demand.
 
+import { topicsOf } from '../panels/topic-order.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { columnName } from './columns.js';
 import { MAX_COLUMNS } from './import.js';
 
 /** @typedef {import('./import.js').Import} Import */
-/** @typedef {import('../base/words.js').Words} Words */
-/** @typedef {{current: Import, name: string, line: string, notice: string, topics: {id: string, name: string}[], words: Words}} State */
+/** @typedef {import('../element/now.js').Now & {current: Import, name: string, line: string}} State */
 
 const FORMATS =
   'raw lines comma semicolon tab bar kcat kcat-length record consumer-record json json-values json-array json-array-values json-map grid spaces gaps count-first count-last named list replies'.split(
@@ -41,8 +41,9 @@ const select = (attributes, value, options) =>
 const checkbox = (name, checked, text) => el('label', {}, el('input', { type: 'checkbox', name, checked }), text);
 
 /** @param {State} state */
-function settings({ current: { shape, table, isSheet, topic }, topics, words }) {
+function settings({ current: { shape, table, isSheet, topic }, report, words }) {
   if (!shape || !table) return [];
+  const topics = topicsOf(report).map(({ id, name }) => [id, name]);
   const formats = FORMATS.map((id) => [id, words.text(`data.form.${id}`)]);
   if (!FORMATS.includes(shape.form)) formats.unshift([shape.form, words.text(`reading.${shape.form}`)]);
   return [
@@ -50,18 +51,7 @@ function settings({ current: { shape, table, isSheet, topic }, topics, words }) 
     ...(FORMATS_WITH_HEADER.has(shape.form) ? [checkbox('header', shape.header, words.text('data.header'))] : []),
     checkbox('base64', table.base64, words.text('import.base64')),
     ...(table.seen && topics.length > 1
-      ? [
-          el(
-            'label',
-            {},
-            words.text('import.topic'),
-            select(
-              { name: 'topic' },
-              topic?.id ?? '',
-              topics.map(({ id, name }) => [id, name]),
-            ),
-          ),
-        ]
+      ? [el('label', {}, words.text('import.topic'), select({ name: 'topic' }, topic?.id ?? '', topics))]
       : []),
   ];
 }
