@@ -1,15 +1,12 @@
 // What the footer and the preview both show of a fix.
 
+import { button } from '../ui/button.js';
 import { commandNode } from '../ui/command.js';
 import { copyInto } from '../ui/controls.js';
 import { el, sign } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {Now['said']['verdict']['fixes'][number]} Fix */
-
-/** @param {string} act @param {string} text @param {Record<string, string>} [attributes] */
-export const button = (act, text, attributes = {}) =>
-  el('button', { type: 'button', class: 'plain', 'data-act': act, ...attributes }, text);
 
 /** @param {Now} now */
 export const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);

@@ -5,8 +5,9 @@ import { hasField } from '../base/fields.js';
 import { awaited } from '../base/origin.js';
 import { patternNode } from '../keys/offer.js';
 import { partLabel } from '../panels/key-parts.js';
+import { button } from '../ui/button.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
-import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { copyCommand, instructions, ranked, riskList } from './fix-parts.js';
 import { prefixStep } from './redis-prefixes.js';
 
 /** @typedef {import('../element/now.js').Now} Now */

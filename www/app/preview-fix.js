@@ -1,7 +1,8 @@
 // The previewed fix, in place of the footer: its goal, the ways to it, the chosen one's command and risks, Apply and Back.
 
+import { button } from '../ui/button.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
-import { button, copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { copyCommand, instructions, ranked, riskList } from './fix-parts.js';
 import { Ways } from './ways.js';
 
 /** @typedef {import('../element/now.js').Now} Now */

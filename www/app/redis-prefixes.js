@@ -2,9 +2,9 @@
 
 import { hasField, valueOf } from '../base/fields.js';
 import { ASSUMED_PATTERNS, PLACEHOLDER, READING, prefixesOf } from '../base/prefixes.js';
+import { button } from '../ui/button.js';
 import { TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
-import { button } from './fix-parts.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 

@@ -1,8 +1,8 @@
 // The number of a salt's buckets: a slider under bars of the busiest partition.
 
 import { ChartView, PASSIVE } from '../figure/chart-view.js';
+import { button } from '../ui/button.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
-import { button } from './fix-parts.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./fix-parts.js').Fix} Fix */

@@ -1,5 +1,6 @@
 // What the catalog knows about a client that a text mentions, with a sample key next to Java's.
 
+import { button } from '../ui/button.js';
 import { commandNode } from '../ui/command.js';
 import { el } from '../ui/dom.js';
 
@@ -36,11 +37,10 @@ export function clientFacts(client, words, probe) {
   const rows = client.facts.map(({ label, code, text }) =>
     el('div', {}, el('dt', {}, label), el('dd', {}, code ? commandNode(code) : '', text)),
   );
-  const tryIt = el(
-    'button',
-    { type: 'button', class: 'link under', 'data-act': 'try-client', value: client.id },
-    words.text('unrecognised.try', { client: client.name }),
-  );
+  const tryIt = button('try-client', words.text('unrecognised.try', { client: client.name }), {
+    class: 'link under',
+    value: client.id,
+  });
   return el(
     'div',
     { class: 'client-facts' },

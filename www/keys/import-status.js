@@ -1,6 +1,7 @@
 // What the page shows of an import: its progress, a link above the headline, warnings next to the answer, and the import view.
 
 import { topicsOf } from '../panels/topic-order.js';
+import { button } from '../ui/button.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { placeOf } from './columns.js';
@@ -13,10 +14,6 @@ import { UnrecognisedView } from './unrecognised-view.js';
 
 /** This many line numbers are listed per diagnostic. */
 const LISTED_LINES = 5;
-
-/** @param {string} act @param {string} text @param {string | null} [value] */
-const button = (act, text, value = null) =>
-  el('button', { type: 'button', class: 'plain', 'data-act': act, value }, text);
 
 /** A diagnostic with its first line numbers. @param {import('./read.js').Note} note @param {Words} words */
 function noteText({ code, count, lines }, words) {
@@ -43,7 +40,7 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   const values = { subject, n: count, other: Object.values(alternative[0] ?? {})[0] ?? '' };
   const choice = (/** @type {object[]} */ settings, /** @type {string} */ id) =>
     settings.length > 0
-      ? [button('reread', words.text(id, values), JSON.stringify(Object.assign({}, ...settings)))]
+      ? [button('reread', words.text(id, values), { value: JSON.stringify(Object.assign({}, ...settings)) })]
       : [];
   return el(
     'p',
@@ -91,10 +88,10 @@ function topicQuestion({ earlier }, { report, words }) {
     ? [button('combine', words.text('import.combine', { topic: earlier.topic.name }))]
     : [];
   if (topics.length > 4) choices.push(button('review', words.text('import.review')));
-  else if (topics.length > 1) choices.push(...topics.map(({ id, name }) => button('assign', name, id)));
+  else if (topics.length > 1) choices.push(...topics.map(({ id, name }) => button('assign', name, { value: id })));
   else if (topics.length > 0)
     choices.push(
-      button('assign', words.text('import.replace', { topic: topics[0].name }), topics[0].id),
+      button('assign', words.text('import.replace', { topic: topics[0].name }), { value: topics[0].id }),
       button('assign-new', words.text('import.otherTopic')),
     );
   return el('p', {}, el('span', {}, words.text('import.whichTopic')), ...choices);
@@ -225,7 +222,7 @@ export class ImportStatus {
     const count = joined?.length ? '' : words.text('import.keys', { n: keys.distinct }, keys.distinct);
     return [
       status,
-      el('button', { type: 'button', class: 'link under', 'data-act': 'review', title }, name),
+      button('review', name, { class: 'link under', title }),
       el('span', {}, this.importer.isCounting ? words.text('import.counting') : count),
     ];
   }

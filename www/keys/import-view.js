@@ -1,6 +1,7 @@
 // The import view: the first rows with a role selector above each column, and the skipped rows with their reasons. Loaded on demand.
 
 import { topicsOf } from '../panels/topic-order.js';
+import { button } from '../ui/button.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { columnName } from './columns.js';
 import { MAX_COLUMNS } from './import.js';
@@ -159,12 +160,7 @@ export class ImportView {
     }
     setAttribute(this.#element, 'aria-label', words.text('import.review'));
     patch(this.#element, [
-      el(
-        'header',
-        {},
-        el('h2', {}, name),
-        el('button', { type: 'button', class: 'plain', 'data-act': 'done' }, words.text('import.done')),
-      ),
+      el('header', {}, el('h2', {}, name), button('done', words.text('import.done'))),
       el('p', { role: 'status', 'aria-busy': String(isBusy) }, line),
       el('p', { class: 'issue', role: 'status', hidden: !notice }, notice),
       el('div', { class: 'options' }, ...settings(state)),
@@ -173,7 +169,7 @@ export class ImportView {
       el('p', { class: 'hint' }, words.text('import.hint')),
       ...keptColumns(state),
       ...skipped(state, this.#source),
-      el('button', { type: 'button', class: 'plain', 'data-act': 'close' }, words.text('data.close')),
+      button('close', words.text('data.close')),
     ]);
     if (isBusy) return;
     // A control that was used no longer follows its attributes.

@@ -1,5 +1,6 @@
 // Replaces the answer while the last input is neither keys nor known output. The text stays in memory only.
 
+import { button } from '../ui/button.js';
 import { commandNode } from '../ui/command.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { clientFacts } from './client-facts.js';
@@ -58,11 +59,10 @@ export class UnrecognisedView {
     const title = words.text(names.length > 0 ? 'unrecognised.titleNamed' : 'unrecognised.title', {
       clients: words.list(names),
     });
-    const button = (/** @type {string} */ act) =>
-      el('button', { type: 'button', class: 'plain', 'data-act': act }, words.text(`unrecognised.${act}`));
     const isRedis = input.message.startsWith('observed.unsupported.redis.');
     // A Redis password is never a key. Other text may only resemble a secret, such as URLs with a token.
     const acts = isRedis && input.hasSecret ? ['close'] : ['close', 'lines'];
+    const buttons = acts.map((act) => button(act, words.text(`unrecognised.${act}`)));
     setAttribute(this.element, 'aria-label', title);
     patch(this.element, [
       el('h2', {}, title),
@@ -77,7 +77,7 @@ export class UnrecognisedView {
               { tabindex: 0, role: 'group', 'aria-label': words.text('data.pasted') },
               ...marked(input.start, names),
             ),
-        el('div', {}, el('span', {}, words.text('unrecognised.kept')), ...acts.map(button)),
+        el('div', {}, el('span', {}, words.text('unrecognised.kept')), ...buttons),
       ),
       ...(isRedis ? [redisSteps(words)] : []),
       ...clients.map((client) => clientFacts(client, words, this.probe)),
