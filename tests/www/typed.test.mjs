@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { classify } from '../../www/keys/enter.js';
+import { detect } from '../../www/keys/read.js';
 import { listedKeys, needsClassifying } from '../../www/keys/typed.js';
 import { Page } from './page.mjs';
 
@@ -23,7 +24,7 @@ test('the page and the playground make the same key of a line', async () => {
     for (const controls of ['all', 'playground']) {
       const page = new Page('v1:', { controls });
       if (classify(page.actions, line).kind === 'unread') {
-        const { kind, extracted } = await page.importer.detect(line);
+        const { kind, extracted } = await detect(new Blob([line]));
         assert.deepEqual([kind, extracted], ['keys', undefined], line);
       }
       assert.ok(page.type(line).keyNames.includes(line), `${controls}: ${line}`);

@@ -7,6 +7,7 @@ import { applyDescribing, applyLines, applyTable, assignRecords, assignToNewTopi
 import { combined, inContext, readEdited, readTable, unrecognisedOf, withOptions } from './import-read.js';
 import { canCombine, isTyped, overruledGuess, overrulesReader } from './import.js';
 import { unescaped } from './spreadsheet.js';
+import { areKeys } from './typed.js';
 
 /** @typedef {import('./read.js').Known} Options */
 /** @typedef {import('./import.js').Import} Import */
@@ -58,17 +59,6 @@ export class Importer {
   /** Whether further candidate key columns are being counted. */
   get isCounting() {
     return this.#counting !== null;
-  }
-
-  /** Tells tool output from keys, without importing either. @param {string} text */
-  detect(text) {
-    return this.#actions.pending(this.#reader.detect(text));
-  }
-
-  /** @param {string} text */
-  async isKeys(text) {
-    const { kind, extracted } = await this.detect(text);
-    return ['keys', 'redis-keys', 'records'].includes(kind) && extracted === undefined;
   }
 
   /** Reads the file again with several of its candidate keys in each row; `null` unless such rows could replace the scenario's keys. */
@@ -160,7 +150,7 @@ export class Importer {
   /** Moves the patterns and shares of a list of keys to the import, and returns the text to read. @param {Import} next @param {string} text */
   async #withoutDescribing(next, text) {
     const { describing, rest = '' } = (!next.asked && this.#actions.splitList(text)) || {};
-    if (!describing || (rest && !(await this.isKeys(rest)))) return text;
+    if (!describing || (rest && !areKeys(await this.#reader.detect(rest)))) return text;
     Object.assign(next, { describing, blob: new Blob([rest]) });
     return rest;
   }

@@ -5,6 +5,7 @@ import { siteOf } from '../share/address.js';
 import { el, patch } from '../ui/dom.js';
 import { pastedFigure } from './pasted-figure.js';
 import { DataReader } from './reader.js';
+import { areKeys } from './typed.js';
 
 /** @typedef {import('./importer.js').Importer} Importer */
 
@@ -78,13 +79,13 @@ export class Imports {
 
   /** Tells tool output from keys, without importing either. @param {string} text */
   async detect(text) {
-    return (await this.#load()).detect(text);
+    await this.#load();
+    return this.#actions.pending(this.reader.detect(text));
   }
 
   /** Whether a text is keys. If the reader cannot be loaded, it is not taken for any. @param {string} text */
-  async isKeys(text) {
-    const importer = await this.#load().catch(() => null);
-    return (await importer?.isKeys(text).catch(() => false)) ?? false;
+  isKeys(text) {
+    return this.detect(text).then(areKeys, () => false);
   }
 
   /** The link or figure that a text is, if any. @param {string} text */

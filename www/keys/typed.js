@@ -32,6 +32,10 @@ const isNoListItem = (text) => MAY_BE_OTHER.test(text.slice(0, TESTED)) || isSen
 /** @param {string} text */
 export const needsClassifying = (text) => isNoListItem(text) || MAY_BE_REDIS.test(text.slice(0, TESTED));
 
+/** Whether the reader found a text to be keys as it stands. @param {import('./read.js').Detected} found */
+export const areKeys = ({ kind, extracted }) =>
+  ['keys', 'redis-keys', 'records'].includes(kind) && extracted === undefined;
+
 /** The keys of a line such as `maple, birch, cedar`; empty if it is one key, perhaps with a weight. @param {string} line */
 export function listedKeys(line) {
   const keys = line
