@@ -158,8 +158,9 @@ export function actionsOf(controller) {
       pointer.selection = null;
       loop.ask(SELECT, true);
     },
-    /** Some rows of the key list. @param {import('../pkg/copartition.js').KeyQuery} query */
-    keys: (query) => session.drawn?.keys(query) ?? null,
+    /** The key list's totals, and the rows that are asked for. @param {Partial<import('../pkg/copartition.js').KeyQuery>} query */
+    keys: (query) =>
+      session.drawn?.keys({ text: '', selection: '', first: [], from: 0, to: 0, columns: 0, ...query }) ?? null,
     /** Tells screen readers. @param {string} text @returns {void} */
     announce: (text) => controller.view?.announcer.say(text),
     /** Points at a mark, or at none. @param {Pick | null} pick */

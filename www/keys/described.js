@@ -229,8 +229,7 @@ export class DescribedList {
     const [previous, { words }] = [this.#rows, layout.now];
     [this.#rows, this.#layout] = [rows, layout];
     const first = rows.flatMap(({ id }) => id ?? []);
-    const query = { text: '', selection: '', first, from: 0, to: first.length, columns };
-    const keys = first.length > 0 ? (this.#actions.keys(query)?.rows ?? []) : [];
+    const keys = first.length > 0 ? (this.#actions.keys({ first, to: first.length, columns })?.rows ?? []) : [];
     const named = keys.flatMap(({ row: { id, key } }) => (key === null ? [] : [{ id, text: key }]));
     const lookalikes = alike(named, this.#actions.bytes, layout.now.report);
     for (const { element } of this.#items.splice(rows.length)) element.remove();

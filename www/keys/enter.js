@@ -11,16 +11,13 @@ import { isImport, isSensitive, linesOf, listedKeys, needsClassifying } from './
 export const isLeftOut = (actions, line) =>
   isImport(line) || isSensitive(line) || (line.includes(' ') && Boolean(actions.parseLine(line)?.isCommand));
 
-/** @param {Actions} actions @param {string} text */
-const find = (actions, text) => actions.keys({ text, selection: '', first: [], from: 0, to: 0, columns: 0 });
-
 /** @param {Actions} actions @param {string} line @param {boolean} [isRead] whether the reader has found it to be a key @returns {Line} */
 export function classify(actions, line, isRead = false) {
   const parsed = actions.parseLine(line);
   if (!parsed || (line !== '' && line.trim() === '')) return { kind: 'refused', line };
   const { kind, key, share, issue } = parsed;
   const isKey = kind === 'key' && share === null;
-  const found = isKey && line !== '' ? find(actions, line) : null;
+  const found = isKey && line !== '' ? actions.keys({ text: line }) : null;
   // A listed key, or a part of one, is no command or credential.
   if (!isRead && !found?.length && listedKeys(line).length === 0) {
     if (actions.can().reader ? needsClassifying(line) : isLeftOut(actions, line))
@@ -37,7 +34,8 @@ export function classify(actions, line, isRead = false) {
 export function hintOf(actions, input) {
   const { effect } = actions.decide(input);
   const part = input.key !== input.line && input.key;
-  const addsPart = part && typeof find(actions, part)?.known === 'number' ? 'page.hint.weight' : 'page.hint.part';
+  const addsPart =
+    part && typeof actions.keys({ text: part })?.known === 'number' ? 'page.hint.weight' : 'page.hint.part';
   const addsKey = part ? addsPart : 'page.hint.enter';
   const adds = input.kind === 'key' ? addsKey : input.kind === 'share' ? 'page.hint.share' : 'page.hint.pattern';
   return {

@@ -210,7 +210,7 @@ export class Entry {
   #announceUnknown(key) {
     const now = this.#now;
     if (!now) return;
-    const { draft } = this.#actions.keys({ text: key, selection: '', first: [], from: 0, to: 0, columns: 0 }) ?? {};
+    const { draft } = this.#actions.keys({ text: key }) ?? {};
     const places = draft && this.search.isKey ? placeTexts(draft, columnsOf(now), now).join(', ') : '';
     const { words } = now;
     this.#actions.announce(

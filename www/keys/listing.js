@@ -35,14 +35,13 @@ export function listingOf(actions, now, search, isSelectionNewer, columns) {
   const typed = own?.isWhole ? own.rows.flatMap(({ id }) => id ?? []) : now.typed;
   // In Change, keys have other ids than rows with a key for each topic.
   const first = report.change && report.keys.byRow ? [] : typed;
-  const none = { text: '', selection: '', first, columns, from: 0, to: 0 };
-  const found = actions.keys({ ...none, text: search.text });
+  const found = actions.keys({ first, columns, text: search.text });
   if (!found) return null;
   const [name, total] = [selectionName(now), totalOf(report)];
   // A few keys stay in sight while a new one is typed.
   const isNewKey = found.length === 0 && total <= FEW && !search.isLookup;
   const text = isNewKey || (name && isSelectionNewer) ? '' : search.text;
-  const query = { ...none, text, selection: !text && name ? (now.selection ?? '') : '' };
+  const query = { first, columns, text, selection: !text && name ? (now.selection ?? '') : '' };
   const totals = (query.text === search.text && !query.selection ? found : actions.keys(query)) ?? found;
   return {
     /** What is in the input, and the part of it that filters the list. */
