@@ -18,11 +18,15 @@ pub(crate) enum Precision {
     Compact,
 }
 
+/// How far a sum of shares that is 1 can be from it in floating point.
+const SUM_ERROR: f64 = 1e-14;
+
 /// Formats a share, where 1 is 100%, and substitutes it for `{n}` in `template`.
 ///
-/// Only exactly 0 and 1 read as 0% and 100%. A share that would round to them is `< 0.1%` or `> 99.9%`.
+/// Only 0 and 1 read as 0% and 100%. A share that would round to them is `< 0.1%` or `> 99.9%`.
 /// `www/base/words.js` follows the same rule.
 pub(crate) fn percent(share: f64, precision: Precision, template: &str, separators: Separators) -> String {
+    let share = if (share - 1.0).abs() < SUM_ERROR { 1.0 } else { share };
     let tenths = libm::round(share * 1_000.0);
     let is_nearly_all = tenths >= 995.0 && share < 1.0;
     let (bound, value, decimals) = if share > 0.0 && share < 0.0005 {

@@ -5,6 +5,9 @@ import { isAlone, load, outOf } from './files.js';
 /** @typedef {string | {one: string, other: string}} Entry */
 /** @typedef {Record<string, string | number>} Values */
 
+/** How far a sum of shares that is 1 can be from it in floating point. */
+const SUM_ERROR = 1e-14;
+
 /** @type {Map<string, Promise<Words>>} */
 const loaded = new Map();
 /** The languages whose words are there. @type {Set<string>} */
@@ -130,13 +133,14 @@ export class Words {
   }
 
   /**
-   * A share, where 1 is 100%, as a percentage without the percent sign. Only exactly 0 and 1 read as 0 and 100: a share that would round
+   * A share, where 1 is 100%, as a percentage without the percent sign. Only 0 and 1 read as 0 and 100: a share that would round
    * to them gets a decimal, and then reads `< 0.1` or `> 99.9`. `src/text/number.rs` follows the same rule.
    * @param {number} share
    * @param {number} [digits] the number of decimals, 0 or 1
    * @param {(n: string) => string} [withUnit]
    */
   percent(share, digits = 0, withUnit = (n) => n) {
+    if (Math.abs(share - 1) < SUM_ERROR) return withUnit(this.number(100));
     if (share > 0 && share < 0.0005) return `< ${withUnit(this.number(0.1))}`;
     if (share >= 0.9995 && share < 1) return `> ${withUnit(this.number(99.9))}`;
     const scale = share < 0.005 || (share >= 0.995 && share < 1) ? 10 : 10 ** digits;

@@ -86,6 +86,13 @@ fn the_headline_the_fix_and_its_risk_name_every_key_above_the_mean() {
 }
 
 #[test]
+fn hot_keys_that_are_all_keys_have_all_traffic() {
+    let keys = [("globex", 6), ("acme", 1), ("initech", 1), ("umbrella", 1), ("hooli", 1)];
+    let lead = say(&load(&with_tail(&keys, 0, 0), 12, "")).sentence.lead.plain();
+    assert!(lead.ends_with(" have 100% of the traffic."), "{lead}");
+}
+
+#[test]
 fn one_hot_key_among_many_is_salted_alone() {
     for (light_keys, weight) in [(5_000, 3_820), (60_000, 400_000)] {
         let keys = with_tail(&[("whale", weight)], light_keys, 10);
