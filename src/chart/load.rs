@@ -110,12 +110,12 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     // These texts come last, so that no line crosses them. Drawing them together saves font changes, which are slow on a canvas.
     let mut followed = states.followed_keys();
     followed.retain(|marked| !pen.is_small && names.iter().flatten().all(|name| name.id != marked.key.id));
-    for (plot, names) in plots.iter().zip(&names) {
+    let mut spaces: Vec<_> = plots.iter().map(Plot::space).collect();
+    for ((plot, names), space) in plots.iter().zip(&names).zip(&mut spaces) {
         if style != Style::Small && plot.load.total > 0 {
-            let mut space = plot.space();
-            let totals = totals::draw(pen, plot, &mut space);
+            let totals = totals::draw(pen, plot, space);
             space.reserve(Rect::new(plot.left, plot.mean_y() - 1.0, plot.right - plot.left, 2.0));
-            let beside = names::draw(pen, plot, report, names, &followed, (&totals, &mut space));
+            let beside = names::draw(pen, plot, report, names, &followed, (&totals, space));
             followed.retain(|marked| !beside.contains(&marked.key.id));
         }
         if plot.has_numbers {
@@ -125,10 +125,10 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
         }
     }
     for marked in followed {
-        marks::draw_followed(pen, &plots, marked);
+        marks::draw_followed(pen, &plots, &mut spaces, marked);
     }
-    for plot in &plots {
-        marks::draw(pen, plot, states, open_bar.and_then(OpenBar::marked_id));
+    for (plot, space) in plots.iter().zip(&mut spaces) {
+        marks::draw(pen, plot, space, states, open_bar.and_then(OpenBar::marked_id));
     }
 }
 

@@ -19,7 +19,7 @@ const LEADER_LENGTH: f64 = 8.0;
 const PADDING: f64 = 2.0;
 /// How far a label may be above the level that it wants.
 const MAX_LIFT: f64 = 120.0;
-const LIFT_STEP: f64 = 3.0;
+pub(super) const LIFT_STEP: f64 = 3.0;
 
 /// The centre of a label of this length, moved as little as keeps it within `bounds`.
 pub(super) fn keep_inside(center: f64, length: f64, bounds: RangeInclusive<f64>) -> f64 {

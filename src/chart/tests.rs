@@ -403,3 +403,35 @@ fn the_concealed_chart_shows_the_givens() {
         assert!(givens.iter().all(|given| texts.iter().any(|text| text == given)), "{fields}: {texts:?}");
     }
 }
+
+/// The box of a text that is drawn across, or along a bar.
+fn text_box(mark: &Mark) -> Option<(&str, Rect)> {
+    let Mark::Text { position: (x, y), anchor, font, text, .. } = mark else { return None };
+    let length = font.text_width(text);
+    let before = match anchor {
+        Anchor::Start => 0.0,
+        Anchor::Middle => length / 2.0,
+        Anchor::End => length,
+    };
+    let across = Rect::new(x - before, y - font.size() / 2.0, length, font.size());
+    let along = Rect::new(x - font.size() / 2.0, y + before - length, font.size(), length);
+    Some((text, if *font == Font::STRONG_KEY.vertical() { along } else { across }))
+}
+
+#[test]
+fn a_pill_in_load_covers_no_label_on_any_partition() {
+    let rows = "tenant-globex-international,6;tenant-acme-corporation;tenant-initech-europe;tenant-umbrella-health;tenant-hooli-cloud";
+    for count in [6, 12, 24] {
+        let mut case = Case::new(&format!("origin=own&topics=1&panel=load&a={count}&rows={rows}"), None);
+        case.report.typed.push(4);
+        for (partition, size) in (0..count).flat_map(|partition| [(partition, PAGE), (partition, [664.0, 330.0])]) {
+            case.draft.a = Some(partition);
+            let marks = case.typing(Drawing::Full(Chart::Load), size);
+            let boxes: Vec<_> = marks.iter().filter_map(text_box).collect();
+            for (index, (text, rect)) in boxes.iter().enumerate() {
+                let covered = boxes[..index].iter().find(|(_, other)| other.overlaps(*rect)).map(|(other, _)| other);
+                assert_eq!(covered, None, "{text} with a draft on {partition} of {count} at {size:?}");
+            }
+        }
+    }
+}
