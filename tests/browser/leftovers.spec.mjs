@@ -29,7 +29,7 @@ test('a scan among Kafka keys offers the Redis tab', async ({ page }) => {
   await expect(page.getByRole('tab', { name: 'Redis' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('after a salt, the other keys keep their partitions', async ({ page }) => {
+test('after a salt, its key says so, and the others keep their partitions', async ({ page }) => {
   await open(page, HOT_TENANT, false);
   const acme = page.locator('.described li').filter({ hasText: 'acme' }).locator('.where');
   const partitions = await acme.textContent();
@@ -37,6 +37,43 @@ test('after a salt, the other keys keep their partitions', async ({ page }) => {
   await applyFix(page);
   await expect.poll(() => page.locator('co-partition').evaluate(({ link }) => link)).toContain('b.salt=');
   await expect(acme).toHaveText(partitions);
+  await expect(page.getByRole('button', { name: 'globex salted', exact: true })).toBeVisible();
+  await expect(page.locator('.where[data-salted="salted"]')).toHaveCount(1);
+});
+
+test('the preview of a salted join charts the topic of its headline', async ({ page }) => {
+  await open(page, `${HOT_TENANT}&a.name=orders&b.name=tenants`, false);
+  await act(page, 'preview').click();
+  await expect(sentence(page)).toContainText('orders');
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.titles = new Set();
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...position) {
+      if (text.startsWith('partition of')) window.titles.add(text);
+      fillText.call(this, text, ...position);
+    };
+  });
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect.poll(() => page.evaluate(() => [...window.titles])).toEqual(['partition of orders']);
+});
+
+test('on a phone, the names of the topics give way to the note of a preview', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const names = 'a.name=production.checkout.orders.v1&b.name=production.checkout.payments.v1';
+  await open(page, `${OWN}&a=6&b=8&b.client=java&join=keyed&rows=acme;globex;initech&${names}`, false);
+  await expect(page.locator('.origin .named')).toBeVisible();
+  await act(page, 'preview').click();
+  await expect(page.getByText('Preview, not applied')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.origin .named')).toBeHidden();
+});
+
+test('on a phone, a share with a decimal fits its field', { tag: '@full' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, `${OWN}&topics=1&rows=acme&shares=globex,45.5&panel=load`, false);
+  await page.getByRole('button', { name: 'Your 2 keys' }).click();
+  const share = page.getByRole('textbox', { name: 'Share of globex' });
+  await expect(share).toHaveValue('45.5%');
+  expect(await share.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
 test('the chip of a removed tag switches hash tags on', async ({ page }) => {

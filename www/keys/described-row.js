@@ -112,6 +112,8 @@ export class DescribedRow {
     const spoken = pair ? pair.map(({ before, hashed, after }) => before + hashed + after) : [name];
     if (this.name.firstChild !== label) this.name.replaceChildren(label);
     this.#places.update(key ?? null, columns, now);
+    const salted = row.id === null && !row.isPattern ? [words.text('page.row.salted')] : [];
+    setAttribute(this.#where, 'data-salted', salted[0] ?? null);
     show(this.newName, lineOf(row));
     this.showShare(row.share, row.isGiven, words);
     this.share.hidden = !hasShares;
@@ -119,7 +121,7 @@ export class DescribedRow {
     this.#slider.hidden = !hasSliders || isFixed;
     setAttribute(this.#slider, 'data-if-selected', isLong && !row.isPattern);
     this.#showCount(row, words);
-    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : [])].join(' '));
+    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : salted)].join(' '));
     setAttribute(this.element, 'data-id', row.id);
     setAttribute(this.element, 'data-pattern', row.isPattern);
     setAttribute(this.element, 'data-hot', row.isHot);
