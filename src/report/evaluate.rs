@@ -211,6 +211,7 @@ fn shared_sections(
         pending: Vec::new(),
         typed: Vec::new(),
         has_pending_key_check: false,
+        master_shares_as_typed: Vec::new(),
         #[cfg(feature = "chart")]
         counterpart: None,
         answer: Answer::default(),
@@ -235,5 +236,5 @@ fn shared_sections(
 fn redis_without_keys(scenario: &Scenario, budget: &Budget) -> Resumable<RedisReport> {
     let no_placements = None;
     let no_listed_keys = 0..0;
-    redis::report(scenario, no_placements, no_listed_keys, budget)
+    redis::report(scenario, no_placements, no_listed_keys, budget).map(|(redis, _)| redis)
 }

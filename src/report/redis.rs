@@ -116,9 +116,6 @@ pub struct RedisReport {
     /// The keys' groups and the hash-tag what-if; `None` unless the Redis panel is open on literal keys.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tagging: Option<Box<TaggingReport>>,
-    /// Each master's share of the load before hash tags are added or removed.
-    #[serde(skip)]
-    pub(crate) shares_as_typed: Vec<Option<f64>>,
 }
 
 /// A *pair*: the Redis keys built from one input key, such as `market:BBCA` and `notif:BBCA`, with their slots and masters.
@@ -164,13 +161,14 @@ pub struct RedisKey {
 
 /// Evaluates the scenario's keys and commands in a Redis Cluster, and lists the input keys whose rank by traffic is in `page`.
 ///
-/// Without `placements`, only the cluster and the commands that the user typed are evaluated.
+/// Without `placements`, only the cluster and the commands that the user typed are evaluated. Also returns each master's share of the
+/// load before hash tags are added or removed.
 pub(super) fn report(
     scenario: &Scenario,
     placements: Option<&Placements>,
     page: Range<usize>,
     budget: &Budget,
-) -> Resumable<RedisReport> {
+) -> Resumable<(RedisReport, Vec<Option<f64>>)> {
     // For literal keys, these settings have a single pattern that adds nothing.
     let redis = &*scenario.effective_redis();
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
@@ -203,7 +201,7 @@ pub(super) fn report(
     let is_always_split = input_keys > 0 && current.load.input_keys_in_one_slot == 0;
     // Literal keys have no related keys, so there is no default `MGET` for them.
     let command_example = if scenario.has_literal_keys() { None } else { example.as_ref() };
-    Ok(RedisReport {
+    let report = RedisReport {
         pairs: input_keys,
         together: current.load.input_keys_in_one_slot,
         together_plain: by_strategy.no_tag.load.input_keys_in_one_slot,
@@ -234,8 +232,8 @@ pub(super) fn report(
             .as_ref()
             .zip(placements)
             .map(|(what_if, placements)| Box::new(what_if.report(scenario, &owners, placements.pinned_row))),
-        shares_as_typed: as_typed.no_tag.load.master_rows(&cluster, &owners).iter().map(|row| row.share).collect(),
-    })
+    };
+    Ok((report, as_typed.no_tag.load.master_rows(&cluster, &owners).iter().map(|row| row.share).collect()))
 }
 
 /// Evaluates the user's commands, or else an `MGET` of the Redis keys that are built from `example`.

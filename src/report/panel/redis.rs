@@ -41,7 +41,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     // The page of keys to list, as positions in descending order of traffic.
     let listed_ranks = options.keys.clone().unwrap_or(0..options.max_rows);
     let placements = if context.has_keys() { Some(placements) } else { None };
-    let mut redis = redis::report(scenario, placements, listed_ranks, budget)?;
+    let (mut redis, shares_as_typed) = redis::report(scenario, placements, listed_ranks, budget)?;
     // The switch would remove the tags that a fix adds.
     if scenario.tagging().is_on == Some(false) {
         let fixes = redis.command.fixes.iter_mut().filter(|fix| !fix.edits.is_empty());
@@ -55,6 +55,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     });
     Ok(when_report_is_built(|report| {
         report.redis = redis;
+        report.master_shares_as_typed = shares_as_typed;
         if let Some(link) = link {
             (report.link, report.link_complete) = link;
         }
