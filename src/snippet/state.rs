@@ -14,9 +14,13 @@ const WIDTHS: [f64; 2] = [312.0, 624.0];
 /// The height that the card leaves for its title, control, names, chart and legend, and what each of the others takes.
 const HEIGHT: f64 = 392.0;
 const TITLE_HEIGHT: f64 = 26.0;
+const TITLE_LINE_HEIGHT: f64 = 20.0;
 const CONTROL_HEIGHT: f64 = 44.0;
 const NAMES_HEIGHT: f64 = 34.0;
 const LEGEND_HEIGHT: f64 = 24.0;
+
+/// The mean width of a title's character, by which its second line is predicted.
+const TITLE_CHARACTER: f64 = 8.0;
 
 /// The control's label and value, such as "Partitions of orders: 8".
 pub(super) fn heading(voice: &Voice, control: &Control, value: &str) -> String {
@@ -58,8 +62,10 @@ pub(super) fn html(
         (legend.is_some(), LEGEND_HEIGHT),
     ];
     let height = HEIGHT - parts.iter().filter(|(is_shown, _)| *is_shown).map(|(_, height)| height).sum::<f64>();
+    let title_width = options.title.chars().count() as f64 * TITLE_CHARACTER;
+    let sizes = WIDTHS.map(|width| [width, height - if title_width > width { TITLE_LINE_HEIGHT } else { 0.0 }]);
     let picture = match &caption.chart {
-        Some(chart) => charts(report, voice, chart, height, palette),
+        Some(chart) => charts(report, voice, chart, sizes, palette),
         None => voice.steps_table().map(|table| format!("<div class=\"cp-table\" tabindex=\"0\">\n{table}</div>\n")),
     };
     let link = full.map(|full| {
@@ -82,9 +88,15 @@ fn entries(legend: &[LegendEntry]) -> String {
 }
 
 /// Without styles, only the narrow chart is displayed.
-fn charts(report: &Report, voice: &Voice, chart: &SaidChart, height: f64, palette: &mut Palette) -> Option<String> {
+fn charts(
+    report: &Report,
+    voice: &Voice,
+    chart: &SaidChart,
+    sizes: [[f64; 2]; 2],
+    palette: &mut Palette,
+) -> Option<String> {
     let drawing = Drawing::from_id(chart.id)?;
-    let charts = WIDTHS.into_iter().zip(["", " display=\"none\""]).map(|(width, display)| {
+    let charts = sizes.into_iter().zip(["", " display=\"none\""]).map(|([width, height], display)| {
         let pin = report.settings.pin.map(|id| Pick::Key { id });
         let look = |dark| Look { height, dark, pin, ..Look::new(Chart::Mapping, width, voice.labels()) };
         let [light, dark] = [false, true]

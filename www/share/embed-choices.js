@@ -1,7 +1,5 @@
 // What an author has chosen in the embed dialog. It lasts while the page is open, and is never stored.
 
-import { withoutFields } from '../base/fields.js';
-
 /** @typedef {import('../state/scenario.js').Figure} Figure */
 
 export class EmbedChoices {
@@ -17,20 +15,20 @@ export class EmbedChoices {
   size;
   /** @type {boolean | undefined} */
   hasYourKey;
-  /** The title and control of each panel's figure. They belong to one scenario. @type {Map<string, Figure>} */
+  /** The title and control of each panel's figure. They last until the user starts over. @type {Map<string, Figure>} */
   figures = new Map();
-  #link = '';
+  #starts = 0;
   /** @type {Figure | null} */
   #pasted = null;
 
   /** A figure that was pasted since replaces the choices. @param {import('./share.js').Shown} shown */
   follow({ report, state }) {
-    const [link, pasted] = [withoutFields(report.link, ['panel', 'pin']), state.scenario.figure];
-    if (link !== this.#link || pasted !== this.#pasted) {
+    const [starts, pasted] = [state.starts, state.scenario.figure];
+    if (starts !== this.#starts || pasted !== this.#pasted) {
       this.figures = new Map(pasted ? [[report.settings.panel, pasted]] : []);
     }
     if (pasted && pasted !== this.#pasted) this.size = this.hasYourKey = this.theme = undefined;
-    [this.#link, this.#pasted] = [link, pasted];
+    [this.#starts, this.#pasted] = [starts, pasted];
   }
 }
 

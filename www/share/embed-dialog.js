@@ -54,6 +54,7 @@ export class EmbedDialog {
   #shown;
   #kept;
   #form = el('div', { class: 'embed-form' });
+  #panelRow = el('div');
   #folderField;
   #hugoHint = el('p', { class: 'hint' });
   #site;
@@ -136,7 +137,7 @@ export class EmbedDialog {
     // Closing the Share menu first focuses its button, to which the dialog then returns.
     /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
     const offered = await choices();
-    body.append(this.#options((panel) => this.#showForm(panel, offered)));
+    body.append(this.#options());
     if (!report.linkComplete) this.#confirm({ attributes: {}, fields: [] });
     dialog.showModal();
     if (!report.linkComplete) return;
@@ -158,7 +159,10 @@ export class EmbedDialog {
     // Typed ids get their prefixes, as they do when the page opens Redis.
     const link = linkOf(withGuessedReading(scenario, withFields(scenario, [['panel', panel]]), page.can));
     this.#shown = panel === page.report.settings.panel ? page : { ...page, ...this.#stage.peek(link), preset: null };
-    const change = () => this.#choose(form.chosen());
+    const change = () => {
+      this.#showPanels(form.isPlayground(), (other) => this.#showForm(other, offered));
+      return this.#choose(form.chosen());
+    };
     const form = embedForm(this.#stage, this.#shown, this.#kept, offered, change, this.#closed.signal);
     this.#form.replaceChildren(form.title, el('div', { class: 'embed-sized' }, ...form.rows));
     return change();
@@ -201,12 +205,22 @@ export class EmbedDialog {
     preview.resize(this.#kept.width);
   }
 
-  /** @param {(panel: string) => void} setPanel */
-  #options(setPanel) {
+  /** Offers the charts that the figure can show. @param {boolean} isPlayground @param {(panel: string) => void} setPanel */
+  #showPanels(isPlayground, setPanel) {
+    const { panel, topics } = this.#stage.shown().report.settings;
+    const main = MAIN_PANELS.filter((id) => id !== 'alignment' || topics > 1);
+    const panels = isPlayground || main.includes(panel) ? main : [...main, panel];
+    if (this.#panelRow.dataset.panels === panels.join()) return;
+    this.#panelRow.dataset.panels = panels.join();
     const { words, report } = this.#shown;
-    const { panel, topics } = report.settings;
-    const panels = [...new Set([...MAIN_PANELS.filter((id) => id !== 'alignment' || topics > 1), panel])];
-    const hasPanels = report.linkComplete && report.keys.distinct > 0;
+    const selected = panels.includes(report.settings.panel) ? report.settings.panel : 'mapping';
+    this.#panelRow.replaceChildren(
+      choiceRow(words, 'embed.panel', panels, selected, setPanel, this.#closed.signal, 'tabs'),
+    );
+  }
+
+  #options() {
+    const { words, report } = this.#shown;
     const setPlace = (/** @type {string} */ place) => {
       this.#kept.place = place;
       this.#showActions();
@@ -217,7 +231,7 @@ export class EmbedDialog {
       { class: 'embed-options' },
       this.#choice('embed.place', ['html', 'mdx', 'images', 'iframes'], this.#kept.place, setPlace),
       this.#hugoHint,
-      hasPanels ? choiceRow(words, 'embed.panel', panels, panel, setPanel, this.#closed.signal, 'tabs') : '',
+      report.linkComplete && report.keys.distinct > 0 ? this.#panelRow : '',
       this.#form,
       this.#issue,
       this.#assumed,

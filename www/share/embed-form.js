@@ -6,9 +6,9 @@ import { settingOf } from '../base/settings.js';
 import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { OneControl, withOptions } from './embed-control.js';
-import { playgroundEmbed } from './embed-idea.js';
+import { controlChoices, playgroundEmbed } from './embed-idea.js';
 
-/** A phone shows about half of this. */
+/** About two lines on a phone. */
 const MAX_TITLE_LENGTH = 80;
 
 /** @typedef {import('../base/words.js').Words} Words */
@@ -65,10 +65,12 @@ function severalControls(now, choices, pasted, onChange, signal) {
 }
 
 /**
- * A pasted figure's form, in whose lists the page's value replaces the one that was selected.
+ * An earlier figure's form, in whose lists the page's value replaces the one that was selected; `null` if its control no longer applies.
  * @param {import('../base/form.js').Form} form @param {Shown} pasted @param {Shown} now @param {Choices} choices
  */
 function withPageValues(form, pasted, now, choices) {
+  const [before, offered] = [pasted, now].map(({ report }) => controlChoices(report));
+  if (form.fields.some((field) => before.includes(field) && !offered.includes(field))) return null;
   const options = Object.entries(form.options).map(([field, values]) => {
     const [old, current] = [pasted, now].map((one) =>
       settingOf(field, one, choices).value.replaceAll(BETWEEN_NAMES, '+'),
@@ -106,11 +108,18 @@ export function embedForm(stage, now, kept, choices, onChange, signal) {
   const pasted =
     form && figure.link ? withPageValues(form, { ...now, ...stage.peek(figure.link) }, now, choices) : (form ?? null);
   const captioned = first === 'captioned' ? pasted : null;
-  const one = new OneControl(stage, ofChartedTopic(stage, now, captioned), choices, captioned, kept, onChange);
+  // An untouched form is no draft, so the next scenario gets its own best control.
+  let isEdited = false;
+  let validControls = figure?.controls ?? '';
+  const edit = () => {
+    isEdited = true;
+    onChange();
+  };
+  const one = new OneControl(stage, ofChartedTopic(stage, now, captioned), choices, captioned, kept, edit);
   const several = severalControls(now, choices, first === 'captioned' ? null : pasted, onChange, signal);
   const heading = el('input', { type: 'text', maxlength: MAX_TITLE_LENGTH, autocomplete: 'off' });
   heading.value = figure?.heading ?? '';
-  heading.addEventListener('input', onChange);
+  heading.addEventListener('input', edit);
   const title = el('label', { class: 'embed-values' }, el('b', {}, now.words.text('embed.heading')), heading);
   /** @param {Embed | string} embed */
   const titled = (embed) =>
@@ -121,12 +130,10 @@ export function embedForm(stage, now, kept, choices, onChange, signal) {
   async function chosen() {
     if (size === 'captioned') {
       const embed = titled(await one.embed());
-      if (typeof embed !== 'string')
-        kept.figures.set(panel, {
-          size: 'captioned',
-          controls: embed.attributes.controls ?? '',
-          heading: heading.value,
-        });
+      if (typeof embed !== 'string') validControls = embed.attributes.controls ?? '';
+      const { link } = now.report;
+      if (isEdited)
+        kept.figures.set(panel, { size: 'captioned', controls: validControls, heading: heading.value, link });
       return embed;
     }
     if (size === 'playground') return playgroundEmbed(now.report);
@@ -148,5 +155,10 @@ export function embedForm(stage, now, kept, choices, onChange, signal) {
   };
   showSize();
   const sizes = choiceRow(now.words, 'embed.size', offered, size, setSize, signal);
-  return { title, rows: [sizes, hint, one.element, several.element], chosen };
+  return {
+    title,
+    rows: [sizes, hint, one.element, several.element],
+    chosen,
+    isPlayground: () => size === 'playground',
+  };
 }

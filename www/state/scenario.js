@@ -45,7 +45,7 @@ import { settledPairing } from './pairing.js';
  * @property {string} controls the element's attribute
  * @property {string} [heading]
  * @property {string} [theme]
- * @property {string} [link] the scenario that it had when it was pasted
+ * @property {string} [link] the scenario that it had when it was pasted or last edited
  */
 /**
  * @typedef {object} Scenario

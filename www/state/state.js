@@ -23,6 +23,7 @@ import {
  * @typedef {object} State
  * @property {Scenario} scenario
  * @property {Preview | Lesson | null} overlay never changes the scenario below it, except when a preview is applied
+ * @property {number} starts how often the user has started over: with *New*, an example or a pasted link
  * @property {Scenario[]} past
  * @property {Scenario[]} future
  * @property {{field: string, at: number, isOpen: boolean} | null} step the latest undo step; open until the engine has answered
@@ -58,7 +59,7 @@ const MAX_KEY_LISTS = 8;
 const LARGE = 1_000_000;
 
 /** @type {State} */
-export const INITIAL = { scenario: fromLink(EMPTY), overlay: null, past: [], future: [], step: null };
+export const INITIAL = { scenario: fromLink(EMPTY), overlay: null, starts: 0, past: [], future: [], step: null };
 
 /** The scenario whose link the element reports: a lesson's while one is open, and never a preview's. @param {State} state */
 export const active = ({ scenario, overlay }) => (overlay?.kind === 'lesson' ? overlay.scenario : scenario);
@@ -81,7 +82,7 @@ function commit(state, scenario, field, at) {
   // A link that the engine has not read yet was never on the screen.
   const past =
     continues || state.scenario.example === undefined ? state.past : trimmed([...state.past, state.scenario]);
-  return { scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
+  return { ...state, scenario, overlay: null, past, future: [], step: { field, at, isOpen: true } };
 }
 
 /** @param {State} state @param {Change & Circumstances} change @returns {State} */
@@ -156,6 +157,7 @@ export function update(state, action) {
       const target = (isUndo ? past : future).at(-1);
       if (!target) return { ...state, overlay: null };
       return {
+        ...state,
         scenario: withPreferencesOf(target, scenario),
         overlay: null,
         past: isUndo ? past.slice(0, -1) : [...past, scenario],
@@ -163,6 +165,9 @@ export function update(state, action) {
         step: null,
       };
     }
+    case 'new':
+    case 'open':
+      return { ...change(state, action), starts: state.starts + 1 };
     default:
       return change(state, action);
   }
