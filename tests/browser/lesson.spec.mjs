@@ -246,9 +246,10 @@ test("to a room everything is large, and only what belongs there", { tag: "@full
     await press(page, "p");
     const sizes = await page.evaluate(() => {
       const root = document.querySelector("co-partition").shadowRoot;
-      const size = (selector) => parseFloat(getComputedStyle(root.querySelector(selector)).fontSize) * root.querySelector(selector).currentCSSZoom;
+      const scaleOf = (one) => one.getBoundingClientRect().width / one.offsetWidth;
+      const size = (selector) => parseFloat(getComputedStyle(root.querySelector(selector)).fontSize) * scaleOf(root.querySelector(".floor"));
       const chart = root.querySelector(".drawn co-partition").shadowRoot.querySelector("canvas");
-      return { sentence: size(".ask h2"), question: size(".lead"), head: size(".outcome h2"), label: 12 * chart.currentCSSZoom };
+      return { sentence: size(".ask h2"), question: size(".lead"), head: size(".outcome h2"), label: 12 * scaleOf(chart) };
     });
     const scale = width / 1920;
     expect(sizes.sentence).toBeGreaterThanOrEqual(36 * scale);

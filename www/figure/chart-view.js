@@ -1,6 +1,7 @@
 // One canvas: its size, pixel ratio, pointer and keyboard. What is drawn and what is hit is the engine's to know.
 
 import { discardBitmap, sizeBitmap } from '../base/bitmap.js';
+import { onPixelRatioChange, pixelRatioOf } from '../base/pixel-ratio.js';
 import { el, setAttribute } from '../ui/dom.js';
 
 /** @typedef {import('../base/engine.js').Pick} Pick */
@@ -24,9 +25,6 @@ const STEPS = {
   Home: 'first',
   End: 'last',
 };
-
-/** How much a page around has enlarged it by `zoom`; where the browser does not tell, a slide does. @param {Element} element */
-const canvasZoom = (element) => /** @type {{currentCSSZoom?: number}} */ (element).currentCSSZoom ?? Number(getComputedStyle(element).getPropertyValue('--slide-zoom'));
 
 /** The parts of a stage for a chart that is only looked at. */
 export const PASSIVE = { hit: () => null, step: () => null, hover() {}, pin() {} };
@@ -53,8 +51,9 @@ export class ChartView {
     this.canvas = el('canvas', { role: 'img', tabindex: 0, 'data-chart': id });
     this.element = el('div', { class: 'chart' }, this.canvas);
 
-    const resized = new ResizeObserver(([entry]) => {
-      const [width, height] = [Math.floor(entry.contentRect.width), Math.floor(entry.contentRect.height)];
+    const resized = new ResizeObserver(() => {
+      // Under a host page's `zoom`, Firefox 126 to 140 gives the observer zoomed sizes.
+      const { clientWidth: width, clientHeight: height } = this.element;
       if (width === this.#width && height === this.#height) return;
       [this.#width, this.#height] = [width, height];
       // What is still to come is drawn when it does.
@@ -62,7 +61,7 @@ export class ChartView {
     });
     resized.observe(this.element);
     signal.addEventListener('abort', () => resized.disconnect());
-    this.#followPixelRatio(signal);
+    onPixelRatioChange(() => this.draw(), signal);
 
     const at = (/** @type {MouseEvent} */ event) => {
       const box = this.canvas.getBoundingClientRect();
@@ -86,15 +85,6 @@ export class ChartView {
     }, { signal });
     canvas.addEventListener('blur', () => this.#focusOn(null), { signal });
     canvas.addEventListener('keydown', (event) => this.#key(event), { signal });
-  }
-
-  /** @param {AbortSignal} signal */
-  #followPixelRatio(signal) {
-    const query = matchMedia(`(resolution: ${devicePixelRatio}dppx)`);
-    query.addEventListener('change', () => {
-      this.draw();
-      this.#followPixelRatio(signal);
-    }, { signal, once: true });
   }
 
   /** @param {KeyboardEvent} event */
@@ -137,7 +127,7 @@ export class ChartView {
     // The canvas takes no room itself, so what it is given does not hang on what it has.
     this.#height = Math.floor(this.element.clientHeight);
     const height = this.#height || wanted;
-    const ratio = (devicePixelRatio || 1) * (canvasZoom(this.canvas) || 1);
+    const ratio = pixelRatioOf(this.canvas);
     const canvas = this.canvas;
     sizeBitmap(canvas, width, height, ratio);
     this.#stage.draw(this.#id, canvas, width, height, ratio, this.#focus);

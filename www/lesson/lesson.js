@@ -12,6 +12,7 @@ import { loadWords, needsAllWords } from '../base/words.js';
 import { CHOICES_STYLE } from '../ui/choices.js';
 import { copyInto } from '../ui/controls.js';
 import { CYCLE_STYLE } from '../ui/cycle.js';
+import { setSlideScale } from '../base/pixel-ratio.js';
 import { adopt, el, patch, setAttribute } from '../ui/dom.js';
 import { Attempts } from './attempts.js';
 import { header, presenterBar } from './bars.js';
@@ -277,8 +278,7 @@ export class Lesson {
   #scale() {
     const { clientWidth, clientHeight } = this.element;
     setAttribute(this.element, 'data-wide', this.#place.presents || clientWidth >= TWO_COLUMNS);
-    this.floor.style.zoom = this.#place.presents ? String(Math.min(clientWidth / ROOM.width, clientHeight / ROOM.height)) : '';
-    this.floor.style.setProperty('--slide-zoom', this.floor.style.zoom);
+    setSlideScale(this.floor, this.#place.presents ? Math.min(clientWidth / ROOM.width, clientHeight / ROOM.height) : 1);
   }
 
   // What a person does.

@@ -10,7 +10,6 @@
   const linked = follow();
   const lang = /[:&]lang=(en|id)/.exec(location.hash)?.[1] ?? (navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en');
   document.documentElement.dataset.language = lang;
-  document.documentElement.toggleAttribute('data-zooms', 'currentCSSZoom' in Element.prototype);
   addEventListener('hashchange', follow);
   const ask = (/** @type {Record<string, string>} */ attributes) =>
     document.head.append(Object.assign(document.createElement('link'), attributes));

@@ -10,7 +10,6 @@
     document.addEventListener('DOMContentLoaded', () => document.querySelector('.fallback')?.remove());
   }
   dataset.language = /[:&]lang=(en|id)/.exec(location.hash)?.[1] ?? (navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' : 'en');
-  document.documentElement.toggleAttribute('data-zooms', 'currentCSSZoom' in Element.prototype);
   const theme = flags.get('theme');
   if (theme === 'light' || theme === 'dark') dataset.theme = theme;
 }
