@@ -4,6 +4,7 @@ import { valueOf } from '../base/fields.js';
 import { prefixesOf } from '../base/prefixes.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
+import { aboutSymbols } from './first-screen.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 
@@ -80,6 +81,7 @@ export class Answer {
     setSign(this.#verdict, signOf(now));
     setText(this.#assumed, now.assumedLine);
     this.#sentence.update(now, sentenceOf(now));
+    setAttribute(this.#sentence.explanation, 'data-intro', aboutSymbols(now).intro ?? null);
     patch(this.#origin, origin(now, this.#presets));
   }
 

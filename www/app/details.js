@@ -1,12 +1,12 @@
 // The row below the chart: its legend, the small print, and Details, which opens the checks, comparisons and tables.
 
-import { hasField } from '../base/fields.js';
 import { freshId } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 import { nodes } from '../ui/said.js';
 import { checks, checksLabel } from './checks.js';
 import { clientPairs } from './client-pairs.js';
+import { aboutSymbols } from './first-screen.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {'checks' | 'more' | 'slots' | 'table' | 'clients'} Id */
@@ -101,10 +101,7 @@ export class Details {
     const { said, preview } = now;
     patch(this.#smallPrint, nodes(said.assumed));
     this.#smallPrint.hidden = said.assumed.length === 0 || preview !== null;
-    const hasSymbols =
-      now.state.scenario.example &&
-      !hasField(now.report.link, ['rows', 'data', 'workload', 'observed', 'redis.command']);
-    setText(this.#assumedLine, now.assumedLine || (hasSymbols ? now.words.text('page.symbols') : ''));
+    setText(this.#assumedLine, now.assumedLine || (aboutSymbols(now).footnote ?? ''));
     this.#showSections(now);
     const isCut = this.open !== null && this.#isCut;
     patch(this.#wholeSmallPrint, isCut ? nodes(said.assumed) : []);

@@ -1,9 +1,20 @@
 // The first screen of a phone: the chart gets the height that the answer leaves, and all else follows the chart.
 
+import { hasField } from '../base/fields.js';
 import { el } from '../ui/dom.js';
 
 /** The phone breakpoint of the style sheets. */
 export const PHONE_WIDTH = 600;
+
+/**
+ * What the example's keys are, for a phone, which has no room for its question. Mapping says so first, and other panels below the chart.
+ * @param {import('../element/now.js').Now} now
+ */
+export function aboutSymbols({ state, report: { link, settings }, words, preview }) {
+  if (!state.scenario.example || hasField(link, ['rows', 'data', 'workload', 'observed', 'redis.command'])) return {};
+  const isFirst = settings.panel === 'mapping' && settings.topics === 2 && !preview;
+  return isFirst ? { intro: words.text('page.symbolsInTopics') } : { footnote: words.text('page.symbols') };
+}
 
 export class FirstScreen {
   #frame;

@@ -163,6 +163,8 @@ export function actionsOf(controller) {
       session.drawn?.keys({ text: '', selection: '', first: [], from: 0, to: 0, columns: 0, ...query }) ?? null,
     /** Tells screen readers. @param {string} text @returns {void} */
     announce: (text) => controller.view?.announcer.say(text),
+    /** Tells screen readers before the next result. @param {string} text @returns {void} */
+    announceFirst: (text) => controller.view?.announcer.leadWith(text),
     /** Points at a mark, or at none. @param {Pick | null} pick */
     hover(pick) {
       if (pick === pointer.hovered || host.static) return;

@@ -56,6 +56,8 @@ export class Controller {
   /** The scenario that was shown last, and how often the engine has aborted since. */
   #shown;
   #aborts = 0;
+  /** @type {import('./now.js').Now | null} */
+  #painted = null;
   loop = new Loop(
     (what) => this.#turn(what),
     () => this.#guarded(() => this.#complete()),
@@ -386,7 +388,7 @@ export class Controller {
   #paint() {
     this.pointer.follow(this.session.report);
     this.#revealKeys();
-    const now = nowOf(this);
+    const now = (this.#painted = nowOf(this));
     if (this.store.can.document) this.host.toggleAttribute('data-previewing', Boolean(now?.preview));
     if (now) this.view?.update(now);
   }
@@ -429,7 +431,8 @@ export class Controller {
     store.changed.clear();
     this.#shown = store.scenario;
     this.#aborts = 0;
-    if (fields.length > 0 || store.preview) view.announcer.say(view.sentence);
+    if (this.#painted && (fields.length > 0 || store.preview))
+      view.announcer.sayChange(view.sentence, fields, this.#painted);
     if (fields.length > 0) this.room.tell('cp-change', { link: report.link, complete: report.linkComplete, fields });
     this.room.tell('cp-render');
   }

@@ -17,7 +17,7 @@ export class Sentence {
   #outcome = el('span');
   #rest = el('span');
   lead = el('strong', {}, this.#counts, this.#outcome);
-  #why = el('span', {}, this.#rest);
+  explanation = el('span', {}, this.#rest);
   #before = el('p', { class: 'was', hidden: true });
   question = el('p', { class: 'question' });
   element = el('div', { class: 'sentence', part: 'sentence' });
@@ -30,7 +30,7 @@ export class Sentence {
     this.#context = context;
     this.#edit = edit;
     const isHeadline = (this.#isHeadline = context.actions.can().keyList);
-    this.element.append(this.question, el('p', { class: 'says' }, this.lead, ' ', this.#why), this.#before);
+    this.element.append(this.question, el('p', { class: 'says' }, this.lead, ' ', this.explanation), this.#before);
     setAttribute(this.lead, 'role', isHeadline ? 'heading' : null);
     setAttribute(this.lead, 'aria-level', isHeadline ? 2 : null);
   }

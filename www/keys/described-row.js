@@ -1,6 +1,6 @@
 // One row of the user's own list: a key or a pattern, with its share, its count and where it goes.
 
-import { IssueText } from '../ui/controls.js';
+import { IssueText, selectOnFocus } from '../ui/controls.js';
 import { el, exactField, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { keyNode, redisKey } from '../ui/said.js';
 import { patternNode } from './offer.js';
@@ -24,7 +24,7 @@ const field = (part, inputmode) =>
   exactField('input', { 'data-part': part, inputmode: inputmode ?? null, enterkeyhint: 'done' });
 
 /** @param {string} part @param {...Node} content */
-const partButton = (part, ...content) => el('button', { type: 'button', 'data-part': part }, ...content);
+const partButton = (part, ...content) => el('button', { type: 'button', 'data-part': part, tabindex: -1 }, ...content);
 
 /** A row's name as it is typed: a key is quoted if it could be read as something else. @param {Described} row */
 const lineOf = ({ name, isPattern }) =>
@@ -58,8 +58,11 @@ export class DescribedRow {
     const named = el('span', { class: 'named' }, this.name, this.#pencil);
     const parts = [named, this.newName, this.share, this.#where, this.#slider, this.#many, this.#remove];
     this.element = el('li', {}, ...parts, this.issue.element);
-    for (const input of [this.newName, this.share, this.count])
+    for (const input of [this.newName, this.share, this.count]) {
       setAttribute(input, 'aria-describedby', this.issue.element.id);
+      selectOnFocus(input);
+    }
+    setAttribute(this.name, 'aria-keyshortcuts', 'F2 Delete');
     this.showRename(false);
   }
 
@@ -69,10 +72,9 @@ export class DescribedRow {
     setAttribute(this.element, 'data-renaming', isRenaming);
   }
 
-  /** Only one row's controls are tab stops. @param {boolean} isCurrent */
+  /** Only one row's name and fields are tab stops. Its buttons have shortcuts. @param {boolean} isCurrent */
   setCurrent(isCurrent) {
-    for (const control of [this.name, this.#pencil, this.share, this.count, this.#remove])
-      setAttribute(control, 'tabindex', isCurrent ? null : -1);
+    for (const control of [this.name, this.share, this.count]) setAttribute(control, 'tabindex', isCurrent ? null : -1);
   }
 
   /** Drops what was typed and not accepted. */
@@ -121,7 +123,7 @@ export class DescribedRow {
     this.#slider.hidden = !hasSliders || isFixed;
     setAttribute(this.#slider, 'data-if-selected', isLong && !row.isPattern);
     this.#showCount(row, words);
-    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : salted)].join(' '));
+    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : salted)].join(', '));
     setAttribute(this.element, 'data-id', row.id);
     setAttribute(this.element, 'data-pattern', row.isPattern);
     setAttribute(this.element, 'data-hot', row.isHot);

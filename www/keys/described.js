@@ -76,10 +76,9 @@ export class DescribedList {
   }
 
   /** @param {Place} place */
-  #focused({ at, part = '', target }) {
+  #focused({ at, part, target }) {
     this.#setCurrent(at);
-    if (TEXT_FIELDS.includes(part)) target.select();
-    else if (part === 'name' && target.matches(':focus-visible')) this.#hover(at);
+    if (part === 'name' && target.matches(':focus-visible')) this.#hover(at);
   }
 
   /** @param {Place} place */

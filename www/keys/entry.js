@@ -39,6 +39,8 @@ export class Entry {
   /** @type {Now | null} */
   #now = null;
   #isStart = false;
+  /** The key that was just added, until its partitions are announced. */
+  #added = '';
   #isNarrow = false;
   /** Whether the text is an unknown key, which is shown where it would go. */
   hasDraft = false;
@@ -193,6 +195,7 @@ export class Entry {
       this.input.value ||= line;
       return this.#showIssue(input.issue);
     }
+    if (['join', 'add', 'replace', 'replace-example'].includes(effect)) this.#added = input.key ?? '';
     if (effect === 'look-up' && this.input.value === '') {
       this.input.value = line;
       this.#draft();
@@ -216,6 +219,14 @@ export class Entry {
     this.#actions.announce(
       `${words.text('list.unknown', { key })} ${places && words.text('list.wouldGo', { places })}`,
     );
+  }
+
+  /** @param {Now} now */
+  #announceAdded(now) {
+    const found = this.#actions.keys({ text: this.#added, to: 1 });
+    const key = found?.rows.find(({ row }) => row.id === found.known);
+    if (key) this.#actions.announceFirst(`${[this.#added, ...placeTexts(key, columnsOf(now), now)].join(', ')}.`);
+    this.#added = '';
   }
 
   /** Adds the key that Enter only looks up. */
@@ -244,6 +255,7 @@ export class Entry {
     setAttribute(this.input, 'aria-label', words.text(now.can.reader ? 'keys.add' : 'playground.input'));
     this.#showPlaceholder();
     this.imports.update(now);
+    if (this.#added) this.#announceAdded(now);
   }
 
   #showPlaceholder() {

@@ -8,6 +8,7 @@ import { showsSlots } from '../base/settings.js';
 /**
  * @typedef {object} Columns
  * @property {string[]} heads one or two
+ * @property {string} unit the message id of what their numbers are
  * @property {(key: import('../pkg/copartition.js').ListedKey) => {at: (number | null)[], matches: boolean | null}} of
  * @property {[undecided: string, same: string, different: string]} answers message ids
  * @property {string} [caption] what the columns hold, if not the computed partitions
@@ -32,7 +33,13 @@ export function columnsOf({ report, words }) {
       matches: slots.length > 0 ? slots.every((slot) => slot === slots[0]) : null,
     });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
-    return { heads: literalKeys ? [words.text('keys.slot')] : ['A', 'B'], of, answers: [...answers], isJudged: true };
+    return {
+      heads: literalKeys ? [words.text('keys.slot')] : ['A', 'B'],
+      unit: 'keys.slot',
+      of,
+      answers: [...answers],
+      isJudged: true,
+    };
   }
   /** @type {Columns['instead']} */
   const instead = (row, side) => {
@@ -45,6 +52,7 @@ export function columnsOf({ report, words }) {
     const isShared = assignor === 'share';
     return {
       heads: heads('table.member'),
+      unit: 'table.member',
       caption: topics > 1 ? words.text('page.consumerIn') : undefined,
       instead,
       of: ({ row: { memberA, memberB, linesUp } }) => ({
@@ -58,6 +66,7 @@ export function columnsOf({ report, words }) {
   /** @type {Columns} */
   const columns = {
     heads: heads('table.partition'),
+    unit: 'table.partition',
     instead,
     of: ({ row: { a, b, linesUp } }) => ({ at: [a, b], matches: linesUp }),
     answers: ['keys.neither', 'keys.linesUp', 'keys.doesNot'],

@@ -99,7 +99,9 @@ function placesOf(key, columns, { words }) {
 /** Where a key goes, as it is read aloud. @param {ListedKey} key @param {Columns} columns @param {Now} now */
 export function placeTexts(key, columns, now) {
   const { places, answer } = placesOf(key, columns, now);
-  return [...places.map(({ text }) => text), answer].filter(Boolean);
+  const unit = now.words.text(columns.unit);
+  const named = places.map(({ text }, side) => `${places.length > 1 ? `${columns.heads[side]}: ` : ''}${unit} ${text}`);
+  return [...named, answer].filter(Boolean);
 }
 
 export class Row {
@@ -117,8 +119,9 @@ export class Row {
     if (hasBars) this.#bar.style.setProperty('--share', String(row.weight / (heaviest || 1)));
     setText(this.#weight, weight);
     this.#places.update(key, columns, now);
-    const name = this.#name.whole;
-    setAttribute(this.element, 'aria-label', [name, weight, ...placeTexts(key, columns, now)].join(' '));
+    const measure = weight && `${now.words.text(hasShares ? 'page.rows.share' : 'keys.weight')} ${weight}`;
+    const spoken = [this.#name.whole, measure, ...placeTexts(key, columns, now)];
+    setAttribute(this.element, 'aria-label', spoken.filter(Boolean).join(', '));
     setAttribute(this.element, 'data-id', row.id);
   }
 }

@@ -46,10 +46,18 @@ function producer(id, now) {
   return [...library, text, sign('down')];
 }
 
+/** A name that wraps only after a separator. @param {string} name */
+const breakable = (name) =>
+  name
+    .split(/(?<=[._-])/)
+    .flatMap((part) => [el('wbr'), part])
+    .slice(1);
+
 export class Topic {
   #id;
   #makeMenu;
   #marks = el('span', { class: 'topic-marks' });
+  #name = el('span');
   #producer = el('span', { class: 'topic-producer' });
 
   /** @param {string} id @param {Context} context @param {Edit} edit @param {() => void} refocus @param {string} [place] for the layout */
@@ -60,7 +68,7 @@ export class Topic {
     this.#makeMenu = (/** @type {string} */ id) => {
       const menu = new Menu(`topic-${id}`, '', (menu) => topicSettings(id, context, { edit, menu, refocus }), signal);
       menu.popover.classList.add('topic-menu');
-      menu.button.replaceChildren(el('span', { class: 'topic-name' }, this.#marks, menu.label), ' ', this.#producer);
+      menu.button.replaceChildren(el('span', { class: 'topic-name' }, this.#marks, this.#name), ' ', this.#producer);
       return menu;
     };
     this.menu = this.#makeMenu(id);
@@ -93,6 +101,7 @@ export class Topic {
     // A disabled input would lose the focus, and swallow the next paste.
     this.count.input.readOnly = this.count.minus.disabled = this.count.plus.disabled = isFixed;
     this.menu.update(now, now.topicLabel(name));
+    patch(this.#name, breakable(now.topicLabel(name)));
     patch(this.#marks, marks(id, now));
     patch(this.#producer, producer(id, now));
     setAttribute(this.#producer, 'data-assumed', hasAssumption);

@@ -70,6 +70,17 @@ export function stepByArrows(input, least, signal) {
   }, { signal });
 }
 
+/** Makes typing replace a field's text. A second click places the caret. @param {HTMLInputElement} input */
+export function selectOnFocus(input) {
+  input.addEventListener('focus', () => input.select());
+  input.addEventListener('mousedown', (event) => {
+    if (input.matches(':focus')) return;
+    // In WebKit, the click that focuses a field would then undo the selection.
+    event.preventDefault();
+    input.focus();
+  });
+}
+
 let ids = 0;
 /** An id that no other element of this page has. */
 export function freshId() {
@@ -124,7 +135,7 @@ export class NumberField {
     this.stepper = el('span', { class: 'stepper' }, this.minus, this.input, this.plus);
 
     this.input.addEventListener('input', () => edit(field, this.input.value), { signal });
-    this.input.addEventListener('focus', () => this.input.select(), { signal });
+    selectOnFocus(this.input);
     settleOnBlur(this.input, signal);
     this.input.addEventListener('keydown', (event) => {
       if (this.input.readOnly) return;
@@ -377,7 +388,7 @@ export class SmallNumber {
     setAttribute(this.text.input, 'enterkeyhint', 'done');
     this.element = this.text.input;
     this.issue = this.text.issue;
-    this.element.addEventListener('focus', () => this.element.select(), { signal });
+    selectOnFocus(this.element);
     stepByArrows(this.element, least, signal);
     // Enter confirms an assumed value.
     this.element.addEventListener('keydown', ({ key }) => key === 'Enter' && edit(field, this.element.value), { signal });
