@@ -1,71 +1,119 @@
-// What a user does in Firefox and WebKit, with real key and pointer events in a window of 1920 pixels. `browsers.mjs` runs it.
+// The tour of the page for every browser and screen. `browser/tour.spec.mjs` runs it in Chromium, and `browsers.mjs` in the others.
 
 import assert from 'node:assert/strict';
 
-const ENTER = '\uE007';
+const KEYS = ['maple', 'birch', 'cedar', 'rowan', 'willow'];
+const OWN = `v1:origin=own&join=keyed&a=6&b=8&rows=${KEYS.join(';')}`;
 
-/** Runs in the page: the report, and the first match of a selector in the element or in a lesson's figure. */
-async function inspect(selector) {
-  await customElements.whenDefined('co-partition');
-  const element = document.querySelector('co-partition');
-  await element.settled;
-  const root = element.shadowRoot;
-  const found = root.querySelector(selector) ?? root.querySelector('co-partition').shadowRoot.querySelector(selector);
-  const { x, y, width, height } = found.getBoundingClientRect();
-  const { backgroundColor: background } = getComputedStyle(found);
-  const [{ report, sentence }, screen] = [element, { width: innerWidth, height: innerHeight }];
-  return JSON.stringify({ x, y, width, height, background, pixels: found.width, report, sentence, screen });
+/** A phone has some tabs in a menu. */
+async function openTab({ all, click }, panel) {
+  const tab = `[role="tab"][data-panel="${panel}"]`;
+  if ((await all(tab)).length > 0) return click(tab);
+  await click('[data-menu="more"]');
+  return click(`[data-act="open-${panel}"]`);
 }
 
-export function userOf(driver, url) {
-  const see = (selector = '.frame') => driver.run(inspect, selector);
-  return {
-    see,
-    async open(link) {
-      await driver.go('about:blank');
-      await driver.go(`${url}#${link}`);
-    },
-    /** `down` is a fraction of the element's height. */
-    async click(selector, down = 0.5) {
-      const { x, y, width, height } = await see(selector);
-      const move = { type: 'pointerMove', x: Math.round(x + width / 2), y: Math.round(y + height * down) };
-      const press = ['pointerDown', 'pointerUp'].map((type) => ({ type, button: 0 }));
-      await driver.perform({ type: 'pointer', id: 'mouse', actions: [move, ...press] });
-    },
-    type(text) {
-      const actions = [...text].flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
-      return driver.perform({ type: 'key', id: 'keyboard', actions });
-    },
-  };
+/** A narrow screen has the keys in a sheet. */
+async function openKeys({ all, click }) {
+  if ((await all('.drawer[aria-expanded="false"]')).length > 0) await click('.drawer');
 }
 
-async function mainJob({ open, see, click, type }) {
+async function mainJob(user) {
+  const { open, click, type, report, checkCharts } = user;
   await open('v1:');
   await click('.add');
-  await type(`maple${ENTER}birch${ENTER}`);
-  const keys = (await see()).report.keys.rows.map(({ key }) => key);
-  assert.ok(keys.includes('maple') && keys.includes('birch'), String(keys));
-  for (const partitions of [7, 6]) {
-    await click('[data-topic="b"] .step');
-    assert.equal((await see()).report.settings.b.partitions, partitions);
-  }
-  assert.equal((await see()).report.alignment.keysApart, 0);
-  await click('[role="tab"][data-panel="redis"]');
+  for (const key of KEYS) await type(`${key}\n`);
+  assert.deepEqual((await report()).keys.rows.map(({ key }) => key).toSorted(), KEYS.toSorted());
+  await checkCharts('five keys');
+  await click('[data-topic="b"] input');
+  await type('6');
+  assert.equal((await report()).settings.b.partitions, 6);
+  assert.equal((await report()).alignment.keysApart, 0);
+  await checkCharts('matched');
+  await click('[data-topic="b"] .step');
+  assert.equal((await report()).settings.b.partitions, 5);
+  await openTab(user, 'redis');
   await click('[role="switch"]');
-  assert.equal((await see()).report.settings.tags, true);
+  assert.equal((await report()).redis.together, KEYS.length);
+  await checkCharts('tags');
 }
 
-async function clickOnLargeScreen({ open, see, click }) {
+async function replaceShare(user) {
+  await user.open(`${OWN}&panel=load`);
+  await openKeys(user);
+  for (const share of ['30', '50']) {
+    await user.click('[data-part="share"]');
+    await user.type(`${share}\n`);
+    await user.click('.keys h2');
+    assert.equal((await user.see('[data-part="share"]')).value, `${share}%`);
+  }
+}
+
+async function tabs(user) {
+  await user.open(OWN);
+  for (const panel of ['load', 'mapping', 'alignment', 'redis', 'consumers', 'records', 'plan', 'mapping']) {
+    await openTab(user, panel);
+    await user.see(`.frame[data-panel="${panel}"]`);
+    await user.checkCharts(panel);
+    await user.checkControls('.main');
+  }
+}
+
+async function menus(user) {
+  const { open, all, see, click, press, checkControls, checkCharts } = user;
+  const opened = new Set();
+  async function openEach(container) {
+    for (const { data } of await all(`${container} [data-menu]`)) {
+      if (opened.has(data.menu)) continue;
+      opened.add(data.menu);
+      await click(`[data-menu="${data.menu}"]`);
+      await checkControls('.menu:popover-open');
+      await press('Escape');
+    }
+  }
+  await open('v1:');
+  await openEach('');
+  await checkCharts('after the menus');
+  await click('[data-menu="topic-a"]');
+  await click('.topic-a-menu select[data-field="a.client"]');
+  await checkControls('.picker');
+  await click('.picker header button');
+  for (const link of [
+    'panel=consumers',
+    'panel=lag',
+    'panel=redis',
+    'origin=own&panel=redis&rows=user:11:a;user:11:b;order:77:c;order:77:d',
+  ]) {
+    await open(`v1:${link}`);
+    await see('.chart canvas');
+    await openEach('');
+    await openKeys(user);
+    await openEach('.sheet');
+  }
+  const expected = ['examples', 'share', 'settings', 'topic-b', 'rebalance', 'rates', 'cluster', 'families'];
+  assert.deepEqual(
+    expected.filter((name) => !opened.has(name)),
+    [],
+  );
+}
+
+async function copyFigure({ open, see, click, checkControls, screenshot }) {
+  await open(OWN);
+  await click('[data-menu="share"]');
+  await click('[data-act="embed"]');
+  await see('.embed-preview [caption]');
+  await click('[data-act="copy-element"]');
+  assert.match((await see('.embed-dialog textarea')).value, /<co-partition[^]*maple/);
+  await screenshot('figure');
+  await checkControls('.embed-dialog');
+  await click('.embed-dialog header button');
+}
+
+async function clickLine({ open, click, report }) {
   // UNVR is in partition 3 of both topics, so its line runs along the fourth of eight lanes.
   await open('v1:rows=UNVR;GOTO');
   await click('[data-chart="mapping"]', 3.5 / 8);
-  const { report, screen, y, height } = await see();
-  assert.ok(screen.width >= 1900 && screen.height >= 960, JSON.stringify(screen));
-  assert.match(report.link, /pin=UNVR/);
-  assert.ok(Math.abs(y + height - screen.height) < 2, 'the page fills the window');
-  await click('[data-menu="share"]');
-  const [button, menu] = [await see('[data-menu="share"]'), await see('.share-menu')];
-  assert.ok(Math.abs(button.x + button.width - menu.x - menu.width) < 2, 'the menu opens at its button');
+  assert.match((await report()).link, /pin=UNVR/);
 }
 
 async function heldGuess({ open, see, click }) {
@@ -78,10 +126,18 @@ async function heldGuess({ open, see, click }) {
   assert.ok(shown.height >= 50, `the result is ${shown.height} pixels tall`);
 }
 
-async function sharpSlide({ open, see }) {
+async function slide({ open, see, checkCharts, screenshot }) {
   await open('v1:lesson=partitions&lesson.step=2&lesson.guess=2&view=present');
-  const { pixels } = await see('.chart:not([hidden]) canvas');
-  assert.ok(pixels > 900, `the chart has ${pixels} pixels`);
+  await checkCharts('slide');
+  const { left, top, right, bottom, screen } = await see('.floor');
+  const margin = Math.min(left, top, screen.width - right, screen.height - bottom);
+  assert.ok(Math.abs(margin) < 2, `the slide is ${margin} px from the edge`);
+  for (const step of [3, 5]) {
+    await open(`v1:lesson=partitions&lesson.step=${step}&lesson.guess=0&lesson.page=why&view=present`);
+    const { isCut } = await see('.frame[data-panel="trace"] .instead');
+    await screenshot(`why ${step}`);
+    assert.ok(!isCut, `the why of step ${step} is cut`);
+  }
 }
 
-export const TASKS = [mainJob, clickOnLargeScreen, heldGuess, sharpSlide];
+export const TASKS = [mainJob, replaceShare, tabs, menus, copyFigure, clickLine, heldGuess, slide];

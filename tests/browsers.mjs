@@ -1,4 +1,5 @@
 // What Firefox and WebKit show, held against Chromium: every panel, its words and its numbers. `cargo xtask test full` runs it.
+// They also take the tour. Arguments such as `WebKit` select the browsers.
 //
 // Both are spoken to as they are, without a library between: Firefox by WebDriver BiDi, WebKit by WebDriver.
 
@@ -11,7 +12,18 @@ import { createInterface } from "node:readline";
 
 import { chromium } from "@playwright/test";
 
-import { TASKS, userOf } from "./browser-tasks.mjs";
+import { TASKS } from "./browser-tasks.mjs";
+import { userOf } from "./browser-user.mjs";
+
+const SCREENS = [[1920, 1080], [768, 1024]];
+/** WebDriver's codes. */
+const KEYS = { Enter: "\uE007", Escape: "\uE00C" };
+
+/** The pointer and the keyboard, through a function that performs WebDriver's actions. */
+const inputOf = (perform) => ({
+  click: (x, y) => perform({ type: "pointer", id: "mouse", actions: [{ type: "pointerMove", x, y }, ...["pointerDown", "pointerUp"].map((type) => ({ type, button: 0 }))] }),
+  press: (...keys) => perform({ type: "key", id: "keyboard", actions: keys.flatMap((key) => ["keyDown", "keyUp"].map((type) => ({ type, value: KEYS[key] ?? key }))) }),
+});
 
 /** Each panel as a reader meets it first, then with what the default does not have: other clients, drawn keys, a group with steps, bytes. */
 const PANELS = ["mapping", "alignment", "load", "consumers", "change", "trace", "redis", "producer"];
@@ -93,10 +105,11 @@ async function inFirefox() {
   };
   await ask("session.new", { capabilities: {} });
   const { contexts: [{ context }] } = await ask("browsingContext.getTree", {});
-  await ask("browsingContext.setViewport", { context, viewport: { width: 1920, height: 1000 } });
   return {
     go: (url) => ask("browsingContext.navigate", { context, url, wait: "complete" }),
-    perform: (source) => ask("input.performActions", { context, actions: [source] }),
+    ...inputOf((source) => ask("input.performActions", { context, actions: [source] })),
+    resize: (width, height) => ask("browsingContext.setViewport", { context, viewport: { width, height } }),
+    screenshot: async () => Buffer.from((await ask("browsingContext.captureScreenshot", { context })).data, "base64"),
     async run(script, value = "") {
       const { result, exceptionDetails } = await ask("script.callFunction", {
         functionDeclaration: script.toString(), arguments: [{ type: "string", value }], awaitPromise: true, target: { context },
@@ -131,10 +144,11 @@ async function inWebKit() {
   const session = `/session/${sessionId}`;
   ends.push(() => ask("DELETE", session));
   await ask("POST", `${session}/timeouts`, { script: 120_000 });
-  await ask("POST", `${session}/window/rect`, { width: 1920, height: 1080 });
   return {
     go: (url) => ask("POST", `${session}/url`, { url }),
-    perform: (source) => ask("POST", `${session}/actions`, { actions: [source] }),
+    ...inputOf((source) => ask("POST", `${session}/actions`, { actions: [source] })),
+    resize: (width, height) => ask("POST", `${session}/window/rect`, { width, height }),
+    screenshot: async () => Buffer.from(await ask("GET", `${session}/screenshot`), "base64"),
     async run(script, value = "") {
       const { seen, error } = await ask("POST", `${session}/execute/async`, {
         script: `const [value, done] = arguments; (${script})(value).then((seen) => done({ seen }), (error) => done({ error: String(error) }));`, args: [value],
@@ -146,14 +160,19 @@ async function inWebKit() {
 }
 
 try {
-  const url = await started(process.env.XTASK ?? "target/debug/xtask", ["serve", "--no-build", "--port", "0"], /Copartition: (\S+)/);
+  const url = await started(process.env.XTASK ?? "target/debug/xtask", ["serve", "--no-build", "--port", "0", "--folder", process.env.SITE ?? "www"], /Copartition: (\S+)/);
   const expected = JSON.parse(await inChromium(url));
   assert.ok(expected.every(({ sentence, isDrawn }) => sentence !== "" && isDrawn));
   for (const [name, engine] of Object.entries({ Firefox: inFirefox, WebKit: inWebKit })) {
+    if (process.argv.length > 2 && !process.argv.includes(name)) continue;
     const driver = await engine();
-    for (const task of TASKS) {
-      await task(userOf(driver, url));
-      console.log(`${name} passes ${task.name}.`);
+    for (const [width, height] of SCREENS) {
+      await driver.resize(width, height);
+      for (const task of TASKS) {
+        const error = await task(userOf(driver, url, `${name} ${width}`)).catch((thrown) => thrown);
+        if (error) process.exitCode = 1;
+        console.log(`${name} at ${width} px, ${task.name}: ${error?.message ?? "passed"}`);
+      }
     }
     await driver.go("about:blank");
     await driver.go(url);

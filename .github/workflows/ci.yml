@@ -43,6 +43,9 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends python3-venv
+          # Firefox refuses to start as root in a home that belongs to another user.
+          export HOME=~root
+          git config --global --add safe.directory '*'
           cargo xtask test full
 
   compatibility:

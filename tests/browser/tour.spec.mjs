@@ -1,0 +1,33 @@
+// The tour of `browser-tasks.mjs` on ordinary screens.
+
+import { TASKS } from '../browser-tasks.mjs';
+import { userOf } from '../browser-user.mjs';
+import { test } from './support.mjs';
+
+const SCREENS = [
+  [390, 664],
+  [844, 390],
+  [768, 1024],
+  [1366, 650, 'id'],
+  [1920, 1080],
+  [2560, 1300],
+];
+
+const driverOf = (page) => ({
+  go: (url) => page.goto(url),
+  run: async (script, value) => JSON.parse(await page.evaluate(script, value)),
+  click: (x, y) => page.mouse.click(x, y),
+  screenshot: () => page.screenshot({ caret: 'initial' }),
+  async press(...keys) {
+    for (const key of keys) await page.keyboard.press(key);
+  },
+});
+
+test.use({ deviceScaleFactor: 1 });
+
+for (const [width, height, lang = 'en'] of SCREENS)
+  test.describe(`the tour at ${width} × ${height}, ${lang}`, () => {
+    test.use({ viewport: { width, height } });
+    for (const task of TASKS)
+      test(task.name, ({ page }) => task(userOf(driverOf(page), '/', `Chromium ${width}`, lang)));
+  });
