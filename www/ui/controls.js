@@ -74,10 +74,12 @@ export function stepByArrows(input, least, signal) {
 export function selectOnFocus(input) {
   input.addEventListener('focus', () => input.select());
   input.addEventListener('mousedown', (event) => {
-    if (input.matches(':focus')) return;
+    if (/** @type {ShadowRoot} */ (input.getRootNode()).activeElement === input) return;
     // In WebKit, the click that focuses a field would then undo the selection.
     event.preventDefault();
     input.focus();
+    // An inactive window gets no focus event.
+    input.select();
   });
 }
 
