@@ -14,8 +14,8 @@ async function openTab({ all, click }, panel) {
 }
 
 /** A narrow screen has the keys in a sheet. */
-async function openKeys({ all, click }) {
-  if ((await all('.drawer[aria-expanded="false"]')).length > 0) await click('.drawer');
+async function toggleKeys({ all, click }) {
+  if ((await all('.drawer')).length > 0) await click('.drawer');
 }
 
 async function mainJob(user) {
@@ -40,7 +40,7 @@ async function mainJob(user) {
 
 async function replaceShare(user) {
   await user.open(`${OWN}&panel=load`);
-  await openKeys(user);
+  await toggleKeys(user);
   for (const share of ['30', '50']) {
     await user.click('[data-part="share"]');
     await user.type(`${share}\n`);
@@ -87,8 +87,9 @@ async function menus(user) {
     await open(`v1:${link}`);
     await see('.chart canvas');
     await openEach('');
-    await openKeys(user);
+    await toggleKeys(user);
     await openEach('.sheet');
+    await toggleKeys(user);
   }
   const expected = ['examples', 'share', 'settings', 'topic-b', 'rebalance', 'rates', 'cluster', 'families'];
   assert.deepEqual(
@@ -126,7 +127,7 @@ async function heldGuess({ open, see, click }) {
   assert.ok(shown.height >= 50, `the result is ${shown.height} pixels tall`);
 }
 
-async function slide({ open, see, checkCharts, screenshot }) {
+async function slide({ open, all, see, checkCharts, screenshot }) {
   await open('v1:lesson=partitions&lesson.step=2&lesson.guess=2&view=present');
   await checkCharts('slide');
   const { left, top, right, bottom, screen } = await see('.floor');
@@ -134,9 +135,12 @@ async function slide({ open, see, checkCharts, screenshot }) {
   assert.ok(Math.abs(margin) < 2, `the slide is ${margin} px from the edge`);
   for (const step of [3, 5]) {
     await open(`v1:lesson=partitions&lesson.step=${step}&lesson.guess=0&lesson.page=why&view=present`);
-    const { isCut } = await see('.frame[data-panel="trace"] .instead');
+    const parts = await all(':is(.compact, .instead, .replay-steps span, .prompt)', {});
     await screenshot(`why ${step}`);
-    assert.ok(!isCut, `the why of step ${step} is cut`);
+    assert.deepEqual(
+      parts.filter(({ isCut }) => isCut).map(({ name }) => name),
+      [],
+    );
   }
 }
 

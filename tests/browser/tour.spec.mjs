@@ -23,7 +23,7 @@ const driverOf = (page) => ({
   },
 });
 
-test.use({ deviceScaleFactor: 1 });
+test.use({ deviceScaleFactor: 1, permissions: ['clipboard-read', 'clipboard-write'] });
 
 for (const [width, height, lang = 'en'] of SCREENS)
   test.describe(`the tour at ${width} × ${height}, ${lang}`, () => {
