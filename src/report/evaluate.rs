@@ -19,6 +19,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Resumable},
+    observed::SourceKind,
     observed::diagnose::Finding,
     scenario::{Issue, Panel, Scenario, Setting, Table, link},
 };
@@ -211,6 +212,7 @@ fn shared_sections(
         pending: Vec::new(),
         typed: Vec::new(),
         has_pending_key_check: false,
+        has_cross_slot_error: scenario.observed.sources.iter().any(|source| source.kind == SourceKind::CrossSlot),
         master_shares_as_typed: Vec::new(),
         #[cfg(feature = "chart")]
         counterpart: None,

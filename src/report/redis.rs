@@ -22,7 +22,7 @@ use crate::{
     },
     key,
     redis::{Slot, cluster::Cluster, hashed_range, slot},
-    scenario::{Redis, Scenario},
+    scenario::{PLACEHOLDER, Redis, Scenario},
 };
 
 mod blocks;
@@ -50,6 +50,7 @@ pub use difference::DifferenceRow;
 pub(crate) use example::Example;
 #[cfg(feature = "say")]
 pub(crate) use families::Reason as FamilyReason;
+pub(crate) use families::{Flaw as TagFlaw, Objection};
 pub use load::{MasterRow, SlotRow, TagRow};
 use slots::{SlotTable, SlotsByStrategy, Tagging};
 pub(crate) use tagging::Replay;
@@ -221,10 +222,14 @@ pub(super) fn report(
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
         command: if *rename == Rename::Keep {
-            match placements {
+            let mut command = match placements {
                 Some(placements) => cached_command_report(redis, &cluster, &owners, command_example, placements)?,
                 None => command_report(redis, &cluster, &owners, None),
+            };
+            if let Some(what_if) = &what_if {
+                command.spell_fix_as(&what_if.when_on, redis, &cluster, &owners);
             }
+            command
         } else {
             renamed_command_report(redis, &cluster, &owners, rename)
         },
@@ -350,9 +355,14 @@ fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, ren
 }
 
 impl RedisReport {
-    /// The row that a key would have among the scenario's.
+    /// The row that a key would have among the scenario's. One that starts with a pattern's prefix is complete.
     pub(super) fn row_of(&self, scenario: &Scenario, id: u32, key: &[u8]) -> RedisRow {
-        let redis = &*scenario.effective_redis();
+        let redis = scenario.effective_redis();
+        let has_prefix = |pattern: &str| {
+            let prefix = pattern.split(PLACEHOLDER).next().unwrap_or_default().trim_end_matches('{');
+            !prefix.is_empty() && key.starts_with(prefix.as_bytes())
+        };
+        let redis = &if redis.patterns().any(has_prefix) { redis.for_literal_keys() } else { redis.into_owned() };
         let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
         row(redis, &Owners(redis.cluster().owners()), id, [key; 2], rename)
     }
@@ -360,6 +370,18 @@ impl RedisReport {
     /// The hash-tag what-if, if it renames any key.
     pub(crate) fn what_if(&self) -> Option<&TaggingReport> {
         self.tagging.as_deref().filter(|tagging| tagging.renamed > 0)
+    }
+
+    /// What speaks against the chosen tag, while keys are renamed.
+    pub(crate) fn objection(&self) -> Option<&Objection> {
+        self.what_if().filter(|tagging| tagging.is_on)?.objection.as_ref()
+    }
+
+    /// A key of the slot chart under its new name.
+    #[cfg(feature = "say")]
+    pub(crate) fn charted_key(&self, id: u32) -> Option<&RedisKey> {
+        let mut members = self.tagging.as_ref()?.blocks.iter().flat_map(|block| &block.members);
+        members.find(|member| member.id == id).map(|member| &member.key)
     }
 
     /// Whether the keys have weights, so that a master's share is one of the traffic and not of the keys.

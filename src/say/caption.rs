@@ -54,7 +54,7 @@ impl SaidCaption {
         };
         let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
         let yours = yours::sentence(voice);
-        let your_sign = sign::of_key(voice, yours.as_ref().and_then(|_| yours::is_together(voice))).id();
+        let your_sign = yours.as_ref().map_or("", |_| yours::sign(voice).id());
         let (line, sign) = (line::result(voice), sign::of_result(voice).id());
         Self { yours: yours.unwrap_or_default(), your_sign, line, sign, chart, legend, marks }
     }

@@ -1,9 +1,17 @@
 //! Redis keys that are hashed as typed, without a pattern.
 
-use alloc::{borrow::Cow, rc::Rc, string::String, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, rc::Rc, string::String, vec::Vec};
 
 use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
 use crate::{cache::Budget, redis::lookup};
+
+impl Redis {
+    /// These settings with one pattern, which adds nothing.
+    pub(crate) fn for_literal_keys(&self) -> Self {
+        let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
+        Self { tags: false, pattern_a, pattern_b, more_patterns, ..self.clone() }
+    }
+}
 
 impl Scenario {
     /// Whether each key is hashed as a complete Redis key, rather than first inserted into templates such as [`Redis::pattern_a`].
@@ -13,13 +21,9 @@ impl Scenario {
         self.literal_keys.unwrap_or(self.single || self.is_own)
     }
 
-    /// The Redis settings in effect: literal keys have one pattern, which adds nothing.  
+    /// The Redis settings in effect.
     pub(crate) fn effective_redis(&self) -> Cow<'_, Redis> {
-        if !self.has_literal_keys() {
-            return Cow::Borrowed(&self.redis);
-        }
-        let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
-        Cow::Owned(Redis { tags: false, pattern_a, pattern_b, more_patterns, ..self.redis.clone() })
+        if self.has_literal_keys() { Cow::Owned(self.redis.for_literal_keys()) } else { Cow::Borrowed(&self.redis) }
     }
 
     /// Whether the open panel lists literal Redis keys, which no salt or second key column applies to.
@@ -57,12 +61,15 @@ impl Scenario {
         lacks_keys.then(|| self.keys_of(commands))
     }
 
+    /// Each key once: its repeats in a few commands say nothing about traffic.
     pub(crate) fn keys_of(&self, commands: &[u8]) -> Table {
-        let mut keys = Table::new([""]);
+        let (mut keys, mut seen) = (Table::new([""]), BTreeSet::new());
         for words in lookup::commands(commands).into_iter().take(lookup::MAX_COMMANDS).filter_map(|line| line.words) {
             for key in lookup::positions(self.redis.server, &words).into_iter().filter_map(|at| words.get(at as usize))
             {
-                keys.push([Some(key.as_slice())], Weight::ONE);
+                if seen.insert(key.clone()) {
+                    keys.push([Some(key.as_slice())], Weight::ONE);
+                }
             }
         }
         keys.distinct()

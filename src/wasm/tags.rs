@@ -1,6 +1,6 @@
 //! What the page's hash-tag switch acts on.
 
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -15,6 +15,8 @@ use super::{Language, View};
 pub struct TagTarget {
     /// Whether it rewrites the command, rather than renaming the listed keys.
     is_command: bool,
+    /// That command with hash tags, if any make it run.
+    tagged: Option<String>,
     /// That command without its hash tags, if it has them.
     untagged: Option<String>,
     /// Why it can rename nothing; empty if it can.
@@ -23,6 +25,8 @@ pub struct TagTarget {
     transaction: Option<String>,
     /// The index of the key family that decides the pinned key's tag.
     family: Option<usize>,
+    /// For each key family, whether its tag is a guess from the names.
+    guessed: Vec<bool>,
 }
 
 #[wasm_bindgen]
@@ -53,6 +57,11 @@ impl View {
         let transaction = note.and_then(|_| self.report.transaction_of_keys(&self.scenario));
         let note = note.map(|id| language.0.text(id)).unwrap_or_default();
         let family = redis.tagging.as_ref().and_then(|tagging| tagging.pinned_family);
-        TagTarget { is_command, untagged, note, transaction, family }.into_ts().map_err(JsError::from)
+        let families =
+            redis.tagging.iter().filter(|tagging| tagging.is_from_names).flat_map(|tagging| &tagging.families);
+        let guessed = families.map(|row| row.reason.adds_tag() && !row.is_confirmed()).collect();
+        TagTarget { is_command, tagged: redis.command.tagged(), untagged, note, transaction, family, guessed }
+            .into_ts()
+            .map_err(JsError::from)
     }
 }

@@ -2,6 +2,7 @@
 
 mod assumption;
 mod candidates;
+mod chosen_tags;
 mod client_pairs;
 mod consumers;
 mod evidence;

@@ -52,9 +52,9 @@ export class RedisSwitch {
       const { field, isOn } = tagSwitch(report);
       edit(field, isOn ? 'off' : 'on');
     } else if (target.untagged) edit('redis.command', this.#originals.get(command.text) ?? target.untagged);
-    else if (command.mended) {
-      this.#originals.set(command.mended, this.#command);
-      edit('redis.command', command.mended);
+    else if (target.tagged) {
+      this.#originals.set(target.tagged, this.#command);
+      edit('redis.command', target.tagged);
     }
   }
 

@@ -37,7 +37,7 @@ function chipsOf({ state, parts }, { isOn, renamed }) {
 
 export class TagParts {
   #actions;
-  #label = el('span', { class: 'tag-label', 'aria-hidden': 'true' });
+  #label = el('span', { class: 'tag-label' });
   #menu;
   #chips;
   /** Replaces the families while a link has one part for all keys. */
@@ -123,7 +123,10 @@ export class TagParts {
     this.#onePart.element.hidden ||= !hasOnePart;
     this.#back.hidden = !hasOnePart;
     this.#label.hidden = this.#chips.element.hidden && this.#onePart.element.hidden;
-    setText(this.#label, words.text('page.tagPart'));
+    const isGuess =
+      this.#actions.tagTarget()?.guessed[tagging.families.findIndex((one) => one === this.#families.shown)];
+    this.#label.toggleAttribute('data-guess', Boolean(isGuess));
+    setText(this.#label, words.text(isGuess ? 'page.guessedTag' : 'page.tagPart'));
     setText(this.#back, words.text('page.families.use'));
     if (wasBackFocused && !hasOnePart) this.#focus();
   }

@@ -27,7 +27,11 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
   }
   // Records may be another topic's, so those of the first file stay.
   const next = kind === 'records' && !counted ? scenario : scenarios.withoutRecords(scenario);
-  return { ...withFields(scenarios.without(next, scenarios.DESCRIPTION), fields), typed: [], statedFormat: format };
+  return {
+    ...withFields(scenarios.without(next, [...scenarios.DESCRIPTION, 'redis.families']), fields),
+    typed: [],
+    statedFormat: format,
+  };
 }
 
 /**

@@ -57,3 +57,11 @@ fn a_recording_lists_its_keys_only_with_tags() {
 fn redis_keys_are_not_cut_at_a_bar() {
     assert!(answer("redis --keys - --csv", "a|17|x\nb|17|y\na|18|x\nb|18|y\n").contains("\na|17|x,a|17|x,9430,"));
 }
+
+#[test]
+fn a_few_commands_get_no_more_than_they_show() {
+    assert!(answer("-", "MULTI\nLLEN inbound\nLLEN outbound\nEXEC").contains("Send one command per slot"));
+    assert!(!answer("-", "MULTI\nDECR inbound\nINCR outbound\nEXEC").contains("Send one command per slot"));
+    assert!(answer("- redis.tags=on", "RPUSH urgent 1\nBLPOP urgent routine 5").contains("commands run"));
+    assert!(answer("-", "RPUSH {mail}:new 1\nLMOVE {mail}:new {mail}:sent LEFT RIGHT").contains("one slot for both"));
+}

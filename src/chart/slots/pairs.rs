@@ -19,13 +19,17 @@ use crate::{
         scene::Font,
         state::States,
     },
-    report::{Pick, Report, redis::RedisKey},
-    text::{labels::fill, shorten::columns},
+    report::{Pick, RedisRow, Report, redis::RedisKey, yours::YourKey},
+    text::{
+        labels::{fill, fill_all},
+        shorten::columns,
+    },
 };
 
 const AXIS_HEIGHT: f64 = 18.0;
 const MIN_BARS_HEIGHT: f64 = 30.0;
 const MAX_ROW_HEIGHT: f64 = 48.0;
+const MIN_STACKED_ROW_HEIGHT: f64 = 24.0;
 const LINE_HEIGHT: f64 = 14.0;
 const MARKER_SIZE: f64 = 10.0;
 const STROKE: f64 = 2.0;
@@ -37,7 +41,7 @@ const MAX_NAMES_FRACTION: f64 = 0.48;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let (theme, width) = (pen.theme, pen.look.width);
-    let rows: Vec<_> = report.your_redis_row().into_iter().chain(&report.redis.rows).collect();
+    let mut rows: Vec<_> = report.your_redis_row().into_iter().chain(&report.redis.rows).collect();
     // Every name has room for braces, so that the axis stays in place when hash tags are toggled.
     let length = |key: &RedisKey| columns(&key.hashed) + (columns(&key.before) + columns(&key.after)).max("{}".len());
     let longest = rows.iter().flat_map(|row| &row.keys).map(length).max().unwrap_or(0);
@@ -54,7 +58,10 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
     let right = icon_x - ICON_RADIUS - slots_width - GAP;
     let axis = Axis { left, right, first_slot: 0, last_slot: LAST_SLOT };
     let motion = Motion::new(pen, false);
-    let count = rows.len().max(1) as f64;
+    let min_row = if is_stacked { MIN_STACKED_ROW_HEIGHT } else { LINE_HEIGHT };
+    let omitted =
+        keep_fitting(&mut rows, ((pen.look.height - MIN_BARS_HEIGHT - AXIS_HEIGHT) / min_row) as usize, report);
+    let count = (rows.len() + usize::from(omitted > 0)).max(1) as f64;
     let preferred_row = LINE_HEIGHT * if is_stacked { 2.0 } else { 1.5 };
     let bars_height = load::height(pen.look.height, AXIS_HEIGHT + preferred_row * count).max(MIN_BARS_HEIGHT);
     let top = bars_height + AXIS_HEIGHT;
@@ -63,8 +70,16 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
 
     load::draw(pen, &axis, bars_height, report);
     draw_axis(pen, &axis, top - AXIS_HEIGHT / 2.0, report);
+    if omitted > 0 {
+        let (labels, all) = (&pen.look.labels, report.redis.input_keys());
+        let [shown, all] = [all - omitted, all].map(|count| number::count(count, labels));
+        let text = fill_all(labels.shown_of(), &[("n", &shown), ("m", &all)]);
+        pen.text_left((0.0, top + row_height * (count - 0.5)), Font::LABEL, theme.ink3, &text);
+    }
     for (index, row) in (0..).zip(rows) {
-        let [first, second] = &row.keys[..] else { continue };
+        // The reader's key can be a complete one, which has no partner.
+        let is_pair = row.keys.len() > 1;
+        let line_offset = if is_pair { line_offset } else { 0.0 };
         let rect = Rect::new(0.0, top + row_height * f64::from(index), width, row_height);
         let (y, pick) = (rect.center_y(), Pick::Key { id: row.id });
         if states.key(row.id).is_highlighted() {
@@ -74,8 +89,8 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         for x in [left, right] {
             pen.rect(x, rect.y, 1.0, row_height, theme.line);
         }
-        let (font, color) = if row.together { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
-        for (key, is_first) in [(first, true), (second, false)] {
+        let (font, color) = if row.together && is_pair { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
+        for (key, is_first) in row.keys.iter().zip([true, false]) {
             let (x, y, slot_right) = match (is_stacked, is_first) {
                 (true, true) => (0.0, y - line_offset, left - GAP),
                 (true, false) => (0.0, y + line_offset, left - GAP),
@@ -86,26 +101,46 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
             draw_name(pen, (x + MARKER_SIZE + GAP, y), key, name_columns);
             pen.text_right((slot_right, y), font, color, &key.slot.to_string());
         }
-        let [a, b] = [(0, first), (1, second)]
-            .map(|(nth, key)| motion.x(&axis, motion.previous_slot(&row.key, nth), key.slot).round());
-        if row.together && (a - b).abs() < 1.0 {
-            pen.circle((a, y), ICON_RADIUS - 1.0, theme.on);
-        } else {
-            // Nearby slots are staggered, so that they do not look like one.
-            let stagger = if (a - b).abs() <= MARKER_SIZE { LINE_HEIGHT / 2.0 - 1.0 } else { 0.0 };
-            pen.dashed_hline(a.min(b), a.max(b), y, STROKE, theme.off, SHORT_MISMATCH_DASH);
-            draw_marker(pen, (a, y - stagger), true);
-            draw_marker(pen, (b, y + stagger), false);
-        }
-        if row.together {
-            pen.match_icon((icon_x, y), ICON_RADIUS);
-        } else {
-            pen.mismatch_icon((icon_x, y), ICON_RADIUS);
+        let x_of =
+            |(nth, key): (usize, &RedisKey)| motion.x(&axis, motion.previous_slot(&row.key, nth), key.slot).round();
+        match row.keys.iter().enumerate().map(x_of).collect::<Vec<_>>()[..] {
+            [a, b, ..] => draw_pair(pen, row, [a, b], (icon_x, y)),
+            [x] => draw_marker(pen, (x, y), true),
+            [] => {}
         }
         if states.is_focused(&pick) {
             pen.focus_ring(rect);
         }
         pen.hits.add_rect(pick, rect, Layer::Back, index);
+    }
+}
+
+/// Drops the last rows that are neither the reader's nor pinned, and leaves one free to say so. Returns how many it dropped.
+fn keep_fitting(rows: &mut Vec<&RedisRow>, capacity: usize, report: &Report) -> u32 {
+    let all = rows.len();
+    let can_go = |row: &&RedisRow| row.id != YourKey::ID && Some(row.id) != report.settings.pin;
+    while all > capacity && rows.len() >= capacity.max(2) {
+        let Some(last) = rows.iter().rposition(can_go) else { break };
+        rows.remove(last);
+    }
+    (all - rows.len()) as u32
+}
+
+fn draw_pair(pen: &mut Pen, row: &RedisRow, [a, b]: [f64; 2], (icon_x, y): Point) {
+    let theme = pen.theme;
+    if row.together && (a - b).abs() < 1.0 {
+        pen.circle((a, y), ICON_RADIUS - 1.0, theme.on);
+    } else {
+        // Nearby slots are staggered, so that they do not look like one.
+        let stagger = if (a - b).abs() <= MARKER_SIZE { LINE_HEIGHT / 2.0 - 1.0 } else { 0.0 };
+        pen.dashed_hline(a.min(b), a.max(b), y, STROKE, theme.off, SHORT_MISMATCH_DASH);
+        draw_marker(pen, (a, y - stagger), true);
+        draw_marker(pen, (b, y + stagger), false);
+    }
+    if row.together {
+        pen.match_icon((icon_x, y), ICON_RADIUS);
+    } else {
+        pen.mismatch_icon((icon_x, y), ICON_RADIUS);
     }
 }
 

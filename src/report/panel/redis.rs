@@ -19,7 +19,7 @@ use crate::report::fix::{FixKind, Regression, Risk, Target, edit};
 use crate::report::{
     dependency::{Dependency, Need},
     fix::is_clearly_lower,
-    redis::{self, RedisReport, TaggingReport},
+    redis::{self, RedisReport, TagFlaw, TaggingReport},
 };
 use crate::scenario::{Setting, TopicId, link};
 
@@ -70,6 +70,8 @@ pub(crate) enum RedisAnswer {
     CommandsSkipped,
     /// A watched key is in another slot than its transaction, but on the same master.
     WatchSharesMaster,
+    /// After a pasted `CROSSSLOT` error, each command runs, but their keys are in different slots.
+    RunsSeparately,
     /// A script accesses a key outside the slot of its declared keys.
     UndeclaredKey,
     CommandSpansSlots,
@@ -101,7 +103,7 @@ impl From<RedisAnswer> for Signed {
         match answer {
             RedisAnswer::CommandsAccepted => Self::good("answered"),
             RedisAnswer::CommandsSkipped => Self::undecided("answered"),
-            RedisAnswer::WatchSharesMaster => Self::risk("answered"),
+            RedisAnswer::WatchSharesMaster | RedisAnswer::RunsSeparately => Self::risk("answered"),
             RedisAnswer::UndeclaredKey => Self::problem("undeclared-key"),
             RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots | RedisAnswer::GroupsSpanSlots => {
                 Self::mismatch("crossslot")
@@ -124,9 +126,17 @@ impl From<RedisAnswer> for Signed {
 
 fn signed(report: &Report) -> Signed {
     let answer = answer(report);
+    if let Some(objection) = objection(report) {
+        let sign = match objection.flaw {
+            TagFlaw::Field => Sign::Mismatch,
+            TagFlaw::Constant => Sign::Problem,
+            TagFlaw::Regroups | TagFlaw::Merges => Sign::Undecided,
+        };
+        return Signed::from(answer).with_sign(sign);
+    }
     if let Some(tagging) = few_groups(report) {
         let sign = match tagging.question().filter(|_| tagging.is_on) {
-            _ if tagging.split > 0 => Sign::Mismatch,
+            _ if tagging.shown_groups()[1] > 0 => Sign::Mismatch,
             Some(_) => Sign::Undecided,
             None => Sign::Clear,
         };
@@ -139,6 +149,12 @@ fn signed(report: &Report) -> Signed {
     if is_guess { Signed::from(answer).with_sign(Sign::Undecided) } else { answer.into() }
 }
 
+/// What speaks against the chosen tag, unless it is only a doubt beside a problem. It then gets the headline and the sign.
+pub(crate) fn objection(report: &Report) -> Option<&redis::Objection> {
+    let is_overloaded = || matches!(balance(&report.redis), Balance::Uneven | Balance::HotTag);
+    report.redis.objection().filter(|objection| objection.is_problem() || !is_overloaded())
+}
+
 /// The groups of a small list, unless a command, a recording or the load decides the answer. They then get the headline and the sign.
 pub(crate) fn few_groups(report: &Report) -> Option<&TaggingReport> {
     let is_about_names = matches!(
@@ -149,7 +165,8 @@ pub(crate) fn few_groups(report: &Report) -> Option<&TaggingReport> {
             | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even)
     );
     let tagging = report.redis.tagging.as_deref()?;
-    (is_about_names && report.redis.is_small() && tagging.is_from_names && tagging.groups > 0).then_some(tagging)
+    (is_about_names && report.redis.is_small() && tagging.is_from_names && tagging.shown_groups()[0] > 0)
+        .then_some(tagging)
 }
 
 /// How literal keys are spread over the masters.
@@ -162,7 +179,7 @@ pub(crate) enum Balance {
     HotTag,
 }
 
-pub(crate) fn answer(Report { redis, keys, settings, observed, .. }: &Report) -> RedisAnswer {
+pub(crate) fn answer(Report { redis, keys, settings, observed, has_cross_slot_error, .. }: &Report) -> RedisAnswer {
     let command = &redis.command;
     let first_rejected = command.first_rejected();
     // Only a typed script can have an undeclared key, never the example.
@@ -180,6 +197,7 @@ pub(crate) fn answer(Report { redis, keys, settings, observed, .. }: &Report) ->
                 RedisAnswer::CommandsSkipped
             }
             None if command.rows.iter().any(|row| row.splits_transaction) => RedisAnswer::WatchSharesMaster,
+            None if *has_cross_slot_error && command.has_several_slots() => RedisAnswer::RunsSeparately,
             None => RedisAnswer::CommandsAccepted,
             Some(row) if row.reply_reason() == Some(Reason::CrossSlot) => RedisAnswer::CommandSpansSlots,
             Some(_) => RedisAnswer::CommandRejected,
@@ -297,8 +315,13 @@ fn balance(redis: &RedisReport) -> Balance {
     // A part other than the id, such as a region, has few values however many keys there are.
     let tries_other_part = redis.what_if().is_some_and(|tagging| tagging.is_on && tagging.is_other_part);
     let is_on_busiest = tag.and_then(|tag| tag.master) == redis.overloaded_master().map(|(master, _)| master);
+    let objection = redis.objection();
+    // A few typed tenants or queues say nothing about how many there are.
+    let is_plausible = objection.is_some_and(|one| one.flaw == TagFlaw::Regroups)
+        || tries_other_part && tag.is_some_and(|tag| 2 * tag.keys <= redis.input_keys());
     match redis.balance() {
-        _ if redis.is_never_hot() => Balance::TooFewKeys,
+        _ if objection.is_some_and(|one| one.is_problem() && one.together.len() > 1) => Balance::HotTag,
+        _ if redis.is_never_hot() || is_plausible && redis.is_small() && !redis.is_weighted() => Balance::TooFewKeys,
         _ if tries_other_part && tag_skew >= judge::HOT => Balance::HotTag,
         judge::Balance::Uneven if has_similar_tags(redis) => Balance::Uneven,
         // On top of an even share, the tag would overload any master.
@@ -346,6 +369,7 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
             RedisAnswer::HasObstacle
         }
         (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
+        _ if redis.objection().is_some_and(redis::Objection::is_problem) => RedisAnswer::GroupsSpanSlots,
         _ if replay.is_some_and(redis::Replay::is_clear) => RedisAnswer::GroupsShareSlot,
         _ if replay.is_some() => RedisAnswer::GuessedGroups,
         (_, Some(tagging)) if tagging.split > 0 => RedisAnswer::GroupsSpanSlots,
@@ -358,9 +382,19 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
     }
 }
 
+/// One of the keys that a chosen constant puts in one slot.
+#[cfg(feature = "chart")]
+fn merged_key(report: &Report) -> Option<&redis::RedisKey> {
+    let objection = objection(report).filter(|objection| objection.flaw == TagFlaw::Constant)?;
+    report.redis.charted_key(*objection.together.first()?)
+}
+
 /// The master that the answer calls overloaded, if any.
 #[cfg(feature = "chart")]
 pub(crate) fn hot_master(report: &Report) -> Option<u16> {
+    if objection(report).is_some() {
+        return merged_key(report)?.master;
+    }
     let is_hot = matches!(
         answer(report),
         RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven | Balance::HotTag)
@@ -381,6 +415,7 @@ pub(crate) fn is_about_load(report: &Report) -> bool {
 pub(crate) fn hot_slot(report: &Report) -> Option<u16> {
     let redis = &report.redis;
     match answer(report) {
+        _ if objection(report).is_some() => merged_key(report).map(|key| key.slot),
         RedisAnswer::LiteralKeys(Balance::HotTag) => redis.hot_tags.first().map(|tag| tag.slot),
         RedisAnswer::PatternsOverloadMaster => {
             let slot = redis.slots.first().filter(|slot| slot.master == hot_master(report))?;

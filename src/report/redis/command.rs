@@ -5,7 +5,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, RedisKey};
+use super::{Owners, RedisKey, Rename};
 use crate::{
     redis::{answer::Reason, cluster::Cluster, lookup, typed},
     report::{Fix, fix::FixKind, kind::ClientOutcome},
@@ -210,11 +210,12 @@ fn commands_with_hash_tags(fixes: &[Fix]) -> Option<String> {
     hash_tag_fix.value(COMMAND_FIELD).map(String::from)
 }
 
-/// The command or transaction that the report is about: the first that is rejected, or else the first with keys.
+/// The command or transaction that the report is about: the first that is rejected, or else the first with several keys, or with any.
 fn main_batch<'a>(commands: &'a [Parsed], rows: &[CommandRow]) -> &'a [Parsed] {
     let is_rejected = |command: &Parsed| rows.get(command.row).is_some_and(|row| !row.is_accepted());
     batches(commands)
         .find(|batch| batch.iter().any(is_rejected))
+        .or_else(|| batches(commands).find(|batch| batch.iter().flat_map(Parsed::key_bytes).nth(1).is_some()))
         .or_else(|| batches(commands).find(|batch| batch.iter().any(|command| !command.keys.is_empty())))
         .unwrap_or_default()
 }
@@ -234,6 +235,32 @@ fn runs(fix: &Fix, redis: &Redis, cluster: &Cluster, owners: &Owners) -> bool {
 }
 
 impl CommandReport {
+    /// Gives the fix with hash tags the names of the switch, if the commands run with those. [`mended`](Self::mended) stays.
+    pub(super) fn spell_fix_as(&mut self, rename: &Rename, redis: &Redis, cluster: &Cluster, owners: &Owners) {
+        let fix = self.fixes.iter_mut().find(|fix| fix.kind() == FixKind::HashTags);
+        let Some((fix, text)) = fix.zip(redis.command.as_ref()) else { return };
+        let (_, commands) = simulate::run(redis, cluster, owners, text, MAX_COMMANDS);
+        let spelled = fixes::with_names(&commands, &|key| rename.apply(key).into());
+        if let Some(mut spelled) = spelled.filter(|spelled| runs(spelled, redis, cluster, owners)) {
+            if self.node.is_some() {
+                spelled.edit("redis.node", "");
+            }
+            *fix = Fix { rank: fix.rank, ..spelled };
+        }
+    }
+
+    /// The commands as the fix with hash tags has them.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn tagged(&self) -> Option<String> {
+        commands_with_hash_tags(&self.fixes).or_else(|| self.mended.clone())
+    }
+
+    /// Whether the keys of all commands together are in more than one slot.
+    pub(crate) fn has_several_slots(&self) -> bool {
+        let mut slots = self.rows.iter().filter(|row| !row.lookup).flat_map(|row| &row.slots);
+        slots.next().is_some_and(|first| slots.any(|slot| slot != first))
+    }
+
     /// Sets the commands with hash tags, [`mended`](Self::mended), unless a fix has already provided them.
     pub(super) fn set_missing_tagged_command(&mut self, command: &[u8]) {
         self.mended.get_or_insert_with(|| String::from_utf8_lossy(command).into_owned());

@@ -48,7 +48,7 @@ impl TaggingReport {
     pub(crate) fn keys_lacking_tag(&self) -> u32 {
         let split = self.blocks.iter().filter(|block| block.slot.is_none());
         let counts: Vec<_> = split.map(|group| group.lacking_tag().count() as u32).collect();
-        if counts.len() == self.split as usize && !counts.contains(&0) { counts.iter().sum() } else { 0 }
+        if counts.len() == self.shown_groups()[1] as usize && !counts.contains(&0) { counts.iter().sum() } else { 0 }
     }
 }
 

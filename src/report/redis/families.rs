@@ -29,7 +29,7 @@ mod shapes;
 
 pub(crate) use basis::Basis;
 pub(crate) use entities::Profile;
-pub(crate) use plan::{Plan, Reason, Row, Tag};
+pub(crate) use plan::{Flaw, Objection, Plan, Reason, Row, Tag};
 
 /// Stands for an id in a shape or template. Neither placeholder occurs in UTF-8.
 const ID: u8 = 0xff;

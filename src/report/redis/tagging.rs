@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{
     Block, Owners,
-    families::{Basis, Plan, Profile, key_at},
+    families::{Basis, Objection, Plan, Profile, key_at},
     slots::SlotsByStrategy,
 };
 use crate::{
@@ -102,6 +102,9 @@ pub struct TaggingReport {
     /// The index in `families` of the row that decides the pinned key's tag.
     #[serde(skip)]
     pub(crate) pinned_family: Option<usize>,
+    /// What speaks against the part that the user chose in a small list. If it is a problem, `blocks` has the suggested groups.
+    #[serde(skip)]
+    pub(crate) objection: Option<Objection>,
 }
 
 impl TaggingReport {
@@ -113,6 +116,15 @@ impl TaggingReport {
     /// Whether keys get tags that neither the user nor commands at hand have asked for.
     pub(crate) fn is_unconfirmed(&self) -> bool {
         self.is_on && self.renamed > 0 && !self.is_picked && !self.families.iter().any(FamilyRow::is_confirmed)
+    }
+
+    /// The number of groups that the chart and the text are about, and of those that are split.
+    pub(crate) fn shown_groups(&self) -> [u32; 2] {
+        if !self.objection.as_ref().is_some_and(Objection::is_problem) {
+            return [self.groups, self.split];
+        }
+        let groups = || self.blocks.iter().filter(|block| block.keys > 1);
+        [groups().count(), groups().filter(|block| block.slot.is_none()).count()].map(|count| count as u32)
     }
 
     /// The first row that is tagged on a guess.
@@ -185,7 +197,10 @@ pub(super) struct WhatIf {
     replay: Option<Replay>,
     is_on: bool,
     can_rename: bool,
+    objection: Option<Objection>,
     pub rename: Rename,
+    /// The names that the switch gives.
+    pub when_on: Rename,
 }
 
 impl WhatIf {
@@ -197,12 +212,16 @@ impl WhatIf {
             return Ok(None);
         }
         let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };
-        let basis = Basis::of(scenario);
-        let compute = || {
-            let keys = basis.all_keys(&scenario.rows, budget)?;
-            Ok(Arc::new(Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?))
+        let plan_on = |basis: Basis| {
+            let compute = || {
+                let keys = basis.all_keys(&scenario.rows, budget)?;
+                Ok(Arc::new(Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?))
+            };
+            PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)
+                .map(|plan| Arc::clone(&*plan))
         };
-        let plan = Arc::clone(&*PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)?);
+        let plan = plan_on(Basis::of(scenario, options.is_on == Some(true)))?;
+        let plan_when_on = plan_on(Basis::of(scenario, true))?;
         let are_tagged = match options.part {
             Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
             None => plan.is_mostly_tagged() && !plan.adds_tags(),
@@ -221,6 +240,14 @@ impl WhatIf {
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
         let replay =
             scenario.recording().map(|recording| Replay::of(recording, rows, &plan, &rename, budget)).transpose()?;
+        let is_free_choice = (options.part.is_some() || plan.has_choice())
+            && plan.basis == Basis::Names
+            && scenario.redis.command.is_none();
+        let objection = if is_free_choice && groups.keys <= SMALL_LIST {
+            plan.review(rows, &|key| selector.find(key))
+        } else {
+            None
+        };
         Ok(Some(Self {
             plan,
             listing,
@@ -229,7 +256,9 @@ impl WhatIf {
             today,
             replay,
             is_on,
-            can_rename: adds_tags || are_tagged,
+            can_rename: adds_tags || are_tagged || options.part.is_none() && plan_when_on.adds_tags(),
+            when_on: Rename::Tag(options.part.map_or(Selector::Families(plan_when_on), Selector::Part)),
+            objection,
             rename,
         }))
     }
@@ -292,6 +321,7 @@ impl WhatIf {
                 blocks.of_large_list(pinned)
             },
             pinned_family,
+            objection: self.objection.clone(),
         }
     }
 

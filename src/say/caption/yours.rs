@@ -3,8 +3,8 @@
 use alloc::string::ToString;
 
 use crate::{
-    report::{kind::PlacementKind, redis::RedisKey, yours::YourKey},
-    say::{Text, Voice},
+    report::{kind::PlacementKind, redis::RedisKey, signed::Sign, yours::YourKey},
+    say::{Text, Voice, sign::of_key},
     scenario::Panel,
 };
 
@@ -19,8 +19,16 @@ pub(super) fn sentence(voice: &Voice) -> Option<Text> {
     }
 }
 
+/// Redis keys with the same hash tag match whatever the other keys do.
+pub(super) fn sign(voice: &Voice) -> Sign {
+    match voice.report.your_redis_row().map(|row| &row.keys[..]) {
+        Some([a, b, ..]) if voice.panel == Panel::Redis && (a.slot, &a.hashed) == (b.slot, &b.hashed) => Sign::Clear,
+        _ => of_key(voice, is_together(voice)),
+    }
+}
+
 /// Whether its partitions match, or its Redis keys share a slot; `None` if the panel compares neither.
-pub(super) fn is_together(voice: &Voice) -> Option<bool> {
+fn is_together(voice: &Voice) -> Option<bool> {
     let yours = voice.report.yours.as_deref()?;
     match voice.panel {
         Panel::Mapping | Panel::Alignment => yours.matches,

@@ -112,6 +112,7 @@ fn advice(voice: &Voice) -> Option<String> {
         | RedisAnswer::NeedsKeys
         | RedisAnswer::CommandsAccepted
         | RedisAnswer::WatchSharesMaster
+        | RedisAnswer::RunsSeparately
         | RedisAnswer::CommandsSkipped
         | RedisAnswer::PatternsShareSlot
         | RedisAnswer::GroupsShareSlot

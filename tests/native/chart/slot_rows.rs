@@ -82,7 +82,10 @@ fn check_claims(text: &str, names: &[String]) -> usize {
     let with_tag =
         |tag: &str| names.iter().filter(|name| name.contains(tag)).map(|name| slot_of(name)).collect::<Vec<_>>();
     let is_listed = |name: &str| names.iter().any(|listed| listed == name);
-    let claims: [Claim; 9] = [
+    let claims: [Claim; 10] = [
+        ("\n* would share a slot with *, but not with *.", &|v| {
+            v.iter().all(|name| is_listed(name)) && slot_of(v[0]) == slot_of(v[1]) && slot_of(v[0]) != slot_of(v[2])
+        }),
         ("\nThe * keys with * are in * slots", &|v| {
             let slots = with_part(v[1]);
             [slots.len(), BTreeSet::from_iter(&slots).len()].map(|count| count.to_string()) == [v[0], v[2]]

@@ -19,7 +19,7 @@ fn each_output_gets_its_answer() {
         ("shards-after-failover", "failed-node", "10.4.0.12:6379"),
         ("restart-replica", "master-down", "CLUSTER FAILOVER FORCE"),
         ("redirect-in-multi", "moved", "3860"),
-        ("nodes-hide-error", "crossslot", "{tram:4}"),
+        ("nodes-hide-error", "crossslot", "tram:{4}:stops"),
         ("dbsize-by-node", "uneven-keys", "10.5.0.2:6379"),
         ("keyspace-replicas", "even-masters", "6 nodes"),
         ("real-ok", "cluster-ok", "is up"),

@@ -171,12 +171,14 @@ fn unrelated_keys_leave_a_pair_its_tag_up_to_forty_keys() {
 }
 
 #[test]
-fn up_to_twelve_unweighted_keys_are_never_hot() {
+fn up_to_twelve_unweighted_keys_are_hot_only_by_a_chosen_tag() {
     let keys = |count: u32| (0..count).map(|id| format!("shop:cart:{}", 100 + id)).collect::<Vec<_>>().join(";");
     let answer =
         |keys: &str, masters: u32| own(keys, &format!("redis.tags=on&redis.part=1&masters={masters}")).answer.id;
     for masters in [3, 16] {
-        assert_eq!([2, 12, 13].map(|count| answer(&keys(count), masters)), ["one-slot", "one-slot", "hot-tag"]);
+        assert_eq!([2, 12, 13].map(|count| answer(&keys(count), masters)), ["hot-tag"; 3]);
+        let typed = own(&keys(12).replace("shop", "{shop}"), &format!("masters={masters}"));
+        assert_eq!(typed.answer.id, "placed");
     }
     assert_eq!(answer(&(keys(2) + ",50"), 3), "hot-tag");
     let constant = "redis.keys=patterns&redis.a={app}:a:<key>&redis.b={app}:b:<key>";

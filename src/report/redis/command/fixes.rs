@@ -119,8 +119,24 @@ fn hash_tag_fix(kind: FixKind, typed_commands: &[Parsed]) -> Option<Fix> {
         every_batch_keeps_a_name &= tagged.keeps_a_name;
         renames.extend(keys(batch).into_iter().zip(tagged.keys).map(|(old, new)| Rename { old, new }));
     }
+    rename_fix(kind, typed_commands, &renames, every_batch_keeps_a_name)
+}
+
+/// The fix with hash tags that gives every key this new name.
+pub(super) fn with_names(typed_commands: &[Parsed], name: &dyn Fn(&[u8]) -> Vec<u8>) -> Option<Fix> {
+    let renames: Vec<_> = keys(typed_commands).into_iter().map(|old| Rename { old, new: name(old) }).collect();
+    let keeps_a_name = |batch: &[Parsed]| !spans_slots(batch) || keys(batch).into_iter().any(|key| name(key) == key);
+    rename_fix(FixKind::HashTags, typed_commands, &renames, batches(typed_commands).all(keeps_a_name))
+}
+
+fn rename_fix(
+    kind: FixKind,
+    typed_commands: &[Parsed],
+    renames: &[Rename],
+    every_batch_keeps_a_name: bool,
+) -> Option<Fix> {
     let commands: Vec<Words> =
-        typed_commands.iter().map(|command| rename_keys(command, &renames)).collect::<Option<_>>()?;
+        typed_commands.iter().map(|command| rename_keys(command, renames)).collect::<Option<_>>()?;
     // Both risks warn that keys must be renamed: `KeptKey` all but one, and `RenamedKeys` all.
     let rename_risk = if every_batch_keeps_a_name { Risk::KeptKey } else { Risk::RenamedKeys };
     let mut fix = rewrite_fix(kind, &[rename_risk, Risk::OneSlot], &commands);
@@ -245,6 +261,36 @@ pub(super) fn is_combinable(batch: &[Parsed]) -> bool {
     matches!(batch, [command] if Split::of(&command.words[0]).is_some() || COMBINABLE.iter().any(|name| command.is_named(name)))
 }
 
+/// A transaction of these only batches them, or takes a snapshot.
+const SINGLE_KEY_READS: &[&str] = &[
+    "get",
+    "getrange",
+    "strlen",
+    "ttl",
+    "pttl",
+    "type",
+    "hget",
+    "hmget",
+    "hgetall",
+    "hexists",
+    "hkeys",
+    "hvals",
+    "hlen",
+    "lindex",
+    "lrange",
+    "llen",
+    "smembers",
+    "sismember",
+    "scard",
+    "zrange",
+    "zrank",
+    "zscore",
+    "zcount",
+    "zcard",
+    "xrange",
+    "xlen",
+];
+
 /// Sends one command per slot. `None` if a batch that spans slots cannot be split, or if the client library already splits it.
 fn split_fix(typed_commands: &[Parsed], client: Option<&Client>) -> Option<Fix> {
     let mut commands: Vec<Words> = Vec::new();
@@ -259,6 +305,10 @@ fn split_fix(typed_commands: &[Parsed], client: Option<&Client>) -> Option<Fix> 
             [_] => batch,
             _ => return None,
         };
+        if inner.iter().all(|command| SINGLE_KEY_READS.iter().any(|name| command.is_named(name))) {
+            commands.extend(inner.iter().map(|command| command.words.clone()));
+            continue;
+        }
         for command in inner {
             commands.extend(split_by_slot(command)?);
         }

@@ -26,7 +26,8 @@ pub(crate) enum Basis {
 }
 
 impl Basis {
-    pub fn of(scenario: &Scenario) -> Self {
+    /// `is_on` says whether the user has asked for tags.
+    pub fn of(scenario: &Scenario, is_on: bool) -> Self {
         if let Some(recording) = scenario.recording() {
             return Self::Recording(Arc::clone(recording));
         }
@@ -34,7 +35,7 @@ impl Basis {
             return Self::Stored(scenario.linked_families().into());
         }
         // A command without a list of keys has fixes instead, unless tags are asked for.
-        let is_asked = scenario.tagging().is_on == Some(true) || scenario.command_rows().is_none();
+        let is_asked = is_on || scenario.command_rows().is_none();
         let lines = scenario.redis.command.as_deref().filter(|_| is_asked).map(lookup::commands).unwrap_or_default();
         let typed = Recording::of_commands(lines.into_iter().filter_map(|line| line.words));
         let has_split_fix = |unit: &Unit| matches!(Split::of(unit.command.as_bytes()), Some(Split::Arguments(_)));

@@ -88,3 +88,12 @@ pub(super) fn write(family: &Family, tag: Option<&Range<usize>>) -> String {
     }
     String::from_utf8_lossy(&text).into_owned()
 }
+
+/// The same with any name as the tag.
+pub(super) fn write_any_name(family: &Family, tag: &Range<usize>) -> String {
+    let mut text = write(family, Some(tag));
+    if let Some((start, end)) = text.find('{').zip(text.find('}')).filter(|(start, end)| start < end) {
+        text.replace_range(start + 1..end, "<name>");
+    }
+    text
+}

@@ -191,6 +191,13 @@ impl Profile {
         }
     }
 
+    /// The text of each shape of a family. This is a pass over all shapes.
+    pub(super) fn shapes_of(&self, family: usize) -> impl Iterator<Item = &[u8]> {
+        let own =
+            (0..).zip(&self.of_shape).filter(move |(_, of)| of.is_some_and(|(index, _)| usize::from(index) == family));
+        own.map(|(shape, _)| text_and_tag(self.shapes.name(shape)).0)
+    }
+
     /// Finds the family of a key. A key that is not in the list, as in a command, may have one name that no listed key has.
     pub(super) fn locate<'a>(&self, key: &'a [u8]) -> Option<Located<'a>> {
         let split = Split::new(key);

@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use super::formats;
+use super::{ID, formats};
 
 /// The last part takes the rest of a longer key.
 pub(super) const MAX_PARTS: usize = 16;
@@ -78,4 +78,32 @@ pub(super) fn split(key: &[u8]) -> Vec<Part> {
         }
     }
     parts
+}
+
+/// What a part probably is, by its position.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    Id,
+    /// The word of a key that has only it and an id, as in `user:7`.
+    Type,
+    /// A type, a tenant or a queue.
+    BeforeId,
+    /// A word directly after an id, as in `user:7:cart`.
+    Field,
+    Word,
+}
+
+/// The role of the last part in a range of a key or template.
+pub(super) fn role(text: &[u8], range: &Range<usize>) -> Role {
+    let parts = split(text);
+    let position = parts.iter().rposition(|part| part.range.start < range.end).unwrap_or(0);
+    let is_id =
+        |at: usize| parts.get(at).is_some_and(|part| part.id.is_some() || text[part.range.clone()].contains(&ID));
+    match position {
+        _ if is_id(position) => Role::Id,
+        0 if is_id(1) && parts.len() == 2 => Role::Type,
+        1.. if is_id(position - 1) => Role::Field,
+        _ if is_id(position + 1) => Role::BeforeId,
+        _ => Role::Word,
+    }
 }

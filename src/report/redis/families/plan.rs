@@ -17,10 +17,13 @@ use crate::{
 };
 
 mod derive;
+mod review;
 mod rows;
 mod search;
 mod stored;
+mod words;
 
+pub(crate) use review::{Flaw, Objection};
 pub(crate) use rows::Row;
 
 /// Why a family is tagged or left alone.
@@ -309,6 +312,7 @@ impl Plan {
             unmatched: Vec::new(),
         };
         plan.apply_choices();
+        plan.link_chosen_words();
         plan.drop_useless_tags();
         plan
     }

@@ -30,9 +30,17 @@ impl Blocks<'_> {
     pub fn of_small_list(&self, scenario: &Scenario) -> Vec<Block> {
         let groups = &self.what_if.groups;
         let mut blocks: Vec<_> = self.sets_of_commands(scenario).iter().map(|ids| self.of_keys(ids)).collect();
+        // The rows stay in the groups that a bad tag splits or merges.
+        let bad_tag = self.what_if.objection.as_ref().filter(|objection| objection.is_problem());
         for id in (0..self.rows.len() as u32).filter(|id| key_at(self.rows, *id as usize).is_some()) {
             let is_free = |id: u32| !blocks.iter().any(|block| block.has_key(id));
-            if is_free(id) {
+            if !is_free(id) {
+                continue;
+            }
+            if let Some((part, ids)) = bad_tag.and_then(|tag| tag.suggested.iter().find(|(_, ids)| ids.contains(&id))) {
+                blocks.push(Block { part: part.clone(), ..self.of_keys(ids) });
+            } else {
+                let is_free = |id: u32| is_free(id) && bad_tag.is_none_or(|tag| tag.suggested.is_empty());
                 blocks.push(match groups.of_key(id).filter(|group| groups.keys_of(*group).all(is_free)) {
                     Some(group) => self.of_group(group, groups.keys_of(group)),
                     None => self.of_keys(&[id]),

@@ -32,7 +32,9 @@ pub(super) fn all(voice: &Voice) -> Vec<SaidLight> {
         return checks;
     }
     let keys = checked_keys(voice.report);
-    if !keys.is_empty() {
+    // Of several commands with one key each, there is nothing to compare.
+    let is_one_of_several = keys.len() == 1 && voice.report.redis.command.has_several_slots();
+    if !keys.is_empty() && !is_one_of_several {
         checks.extend([same_hashed_part(voice, keys), same_slot(voice, keys), same_master(voice, keys)]);
     }
     checks.extend(commands_accepted(voice));
@@ -45,7 +47,7 @@ fn has_nothing_to_check(report: &Report) -> bool {
         // A lookup, such as `CLUSTER KEYSLOT`, only asks for a key's slot.
         RedisAnswer::CommandsAccepted => commands.iter().all(|row| row.lookup),
         // The checks would see only the script's declared keys, and miss the problem.
-        RedisAnswer::UndeclaredKey | RedisAnswer::CommandsSkipped => true,
+        RedisAnswer::UndeclaredKey | RedisAnswer::CommandsSkipped | RedisAnswer::RunsSeparately => true,
         // Literal keys need not share a slot unless a command uses them together.
         _ => report.settings.literal_keys && commands.is_empty(),
     }

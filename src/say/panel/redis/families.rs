@@ -102,7 +102,10 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         true => "families.fromNames",
         false => "families.fromLink",
     };
-    let basis = (tagging.is_unconfirmed() && !voice.report.redis.command.is_typed()).then(|| voice.message(basis));
+    // The page says so in the label of the tag.
+    let is_labelled = voice.is_in_page && tagging.is_from_names;
+    let basis = (tagging.is_unconfirmed() && !is_labelled && !voice.report.redis.command.is_typed())
+        .then(|| voice.message(basis));
     Text::join(question.map(|row| why_it_asks(voice, row)).into_iter().chain(basis).chain(unmatched))
 }
 

@@ -4,14 +4,17 @@ use alloc::{format, string::ToString};
 
 use super::headline::marked_key;
 use crate::{
-    report::redis::{Example, TaggingReport},
+    report::{
+        panel,
+        redis::{Example, TagFlaw, TaggingReport},
+    },
     say::{Sentence, Text, Voice, ranges::number_or_dash},
     scenario::tagging::MAX_TAGGED_KEYS,
 };
 
 /// Whether the groups are each in one slot; `None` if no keys share the part.
 pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
-    let tagging = voice.report.redis.tagging.as_deref().filter(|tagging| tagging.groups > 0)?;
+    let tagging = voice.report.redis.tagging.as_deref().filter(|tagging| tagging.shown_groups()[0] > 0)?;
     let rest = voice.report.example_group().and_then(|example| {
         if voice.report.redis.is_small() { about_part(voice, tagging, &example) } else { None }
             .or_else(|| about_pair(voice, tagging, &example))
@@ -20,7 +23,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
 }
 
 fn lead(voice: &Voice, tagging: &TaggingReport) -> Text {
-    let &TaggingReport { groups, split, .. } = tagging;
+    let [groups, split] = tagging.shown_groups();
     let (is_small, is_renamed) = (voice.report.redis.is_small(), tagging.renamed > 0);
     let lacking = if is_small && !is_renamed { tagging.keys_lacking_tag() } else { 0 };
     let (id, count) = match (split, is_renamed) {
@@ -80,7 +83,34 @@ fn about_pair(voice: &Voice, tagging: &TaggingReport, example: &Example) -> Opti
     let is_split = a.slot != b.slot;
     let values = values![a = marked_key(a), b = marked_key(b), slot = a.slot.to_string()];
     let id = if is_split { "groups.pair.split" } else { "groups.pair.together" };
-    (is_split == (tagging.split > 0)).then(|| voice.message_with(id, &values))
+    (is_split == (tagging.shown_groups()[1] > 0)).then(|| voice.message_with(id, &values))
+}
+
+/// What the chosen tag puts together and apart, if something speaks against it.
+pub(super) fn objection(voice: &Voice) -> Option<Sentence> {
+    let (redis, objection) = (&voice.report.redis, panel::redis::objection(voice.report)?);
+    let id = objection.apart.map_or(*objection.together.first()?, |[id, _]| id);
+    let key = redis.charted_key(id)?;
+    let with = objection.together.iter().find(|other| **other != id).and_then(|other| redis.charted_key(*other));
+    let without = objection.apart.and_then(|[_, other]| redis.charted_key(other));
+    let [groups, split] = redis.tagging.as_ref()?.shown_groups();
+    let values = values![
+        tag = voice.words.short_key(Some(&key.hashed)),
+        n = objection.together.len() as u32,
+        m = redis.input_keys(),
+        groups = groups,
+        split = split,
+        a = marked_key(key),
+        with = marked_key(with.unwrap_or(key)),
+        b = marked_key(without.unwrap_or(key)),
+    ];
+    let [lead, rest] = match objection.flaw {
+        TagFlaw::Field => ["groups.field", "groups.pair.split"],
+        TagFlaw::Constant | TagFlaw::Merges => ["groups.hot", "groups.constant.rest"],
+        TagFlaw::Regroups if with.is_some() => ["groups.regrouped", "groups.regrouped.rest"],
+        TagFlaw::Regroups => ["groups.regrouped", "groups.pair.split"],
+    };
+    Some(Sentence::new(voice.plural_message(lead, &values, groups), voice.message_with(rest, &values)))
 }
 
 /// That the tag which is being tried would overload a master.
@@ -117,7 +147,7 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     Text::join([
         voice.count_if_any("groups.collisions", tagging.collisions),
         voice.count_if_any("groups.retagged", tagging.retagged),
-        if tagging.groups == 0 && tagging.question().is_none() && tagging.is_from_names {
+        if tagging.groups == 0 && tagging.objection.is_none() && tagging.question().is_none() && tagging.is_from_names {
             voice.message(unshared)
         } else {
             Text::default()

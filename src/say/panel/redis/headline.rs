@@ -27,6 +27,9 @@ const MAX_LOOKUPS: usize = 3;
 /// The answer and its explanation, with the editable number of masters. If the user pinned (selected) a key, its slots replace the
 /// explanation.
 pub(super) fn sentence(voice: &Voice) -> Sentence {
+    if let Some(sentence) = groups::objection(voice) {
+        return Sentence { counts: editable_master_count(voice), ..sentence };
+    }
     let has_few_groups = few_groups(voice.report).is_some();
     let about_groups = match answer(voice.report) {
         _ if has_few_groups => groups::headline(voice),
@@ -69,6 +72,9 @@ fn result(voice: &Voice) -> Sentence {
         ),
         RedisAnswer::WatchSharesMaster => {
             Sentence::new(voice.message("say.redis.runs.oneMaster"), voice.message("say.redis.runs.oneMaster.rest"))
+        }
+        RedisAnswer::RunsSeparately => {
+            Sentence::new(voice.message("say.redis.runs.separately"), voice.message("say.redis.runs.separately.rest"))
         }
         RedisAnswer::UndeclaredKey => {
             let why = redis.command.first_with_undeclared_key().map(|row| summarize_reply(voice, row));

@@ -207,7 +207,7 @@ impl Plan {
                     Some(row.families.iter().map(|family| choice::write(self.family(*family), None)).collect())
                 }
                 (true, false) => None,
-                (false, _) => Some(Vec::from([choice::write(family, Some(&tag))])),
+                (false, _) => Some(self.entries_for(key.family, &tag)),
             };
             let is_variable = variable.is_some_and(|variable| !variable.is_time);
             Button { range, is_tagged, is_variable, choices: added.and_then(|added| self.choosing(row, added)) }
