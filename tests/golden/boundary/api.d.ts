@@ -1402,10 +1402,12 @@ export interface TagRow {
 
 export interface TagTarget {
     isCommand: boolean;
+    tagged: string | null;
     untagged: string | null;
     note: string;
     transaction: string | null;
     family: number | null;
+    guessed: boolean[];
 }
 
 export interface TaggingReport {

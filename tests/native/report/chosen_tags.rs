@@ -137,7 +137,8 @@ fn a_queue_is_grey_and_a_tenant_blue() {
 fn a_name_reaches_its_position_and_the_same_names_but_no_other_word_or_typed_tag() {
     for others in [&[][..], &["quota:total", "ratelimit:dave:{2027-01-02}"]] {
         let keys = [keys_of(LIMITS, &NAMES[..3], 1), keys_of(others, &[""], 1)].concat();
-        let report = evaluate(&click(&keys, "alice"));
+        let in_limit = |(part, link): &(String, String)| part == "alice" && link.contains("families=ratelimit");
+        let report = evaluate(&clicks(&keys).into_iter().find(in_limit).unwrap().1);
         let expected = [keys_of(LIMITS, &["{alice}", "{bob}", "{carol}"], 1), keys_of(others, &[""], 1)].concat();
         assert_eq!((names(&report), report.redis.tagging.unwrap().groups), (expected, 3));
     }
