@@ -102,6 +102,8 @@ test('the switch and the why strip follow a command whose keys are not listed', 
   const page = typed('order:1', 'stock:1').do(REDIS).do(edit('redis.command', 'MGET cart:7 user:7'));
   assert.deepEqual(page.actions.tagTarget(), {
     isCommand: true,
+    guessed: [true],
+    tagged: 'MGET cart:{7} user:{7}',
     untagged: null,
     note: '',
     transaction: null,

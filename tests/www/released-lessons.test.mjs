@@ -8,6 +8,7 @@ import { valueOf } from '../../www/base/fields.js';
 import { courseOf, coursesOf } from '../../www/lesson/course.js';
 import { guessIn, placeIn, scenariosOf } from '../../www/lesson/place.js';
 import { selected } from '../../www/lesson/selection.js';
+import { english } from './lesson-support.mjs';
 
 test('a step number opens the same step', () => {
   const { lessons, puzzles } = JSON.parse(readFileSync(new URL('../../www/lesson/lessons.json', import.meta.url)));
@@ -150,13 +151,13 @@ test('a lesson of d94d3ae6 keeps its introduction, its why and its fix, with the
   );
 });
 
-test('a link of 573b8932 keeps its steps, in its order', async () => {
+test('a link of 573b8932 keeps its steps, in its order', () => {
   for (const route of [
     [1, 3, 6],
     [12, 2],
   ]) {
     const place = placeIn(`v1:lesson=partitions&lesson.steps=${route}&lesson.step=${route[1]}`);
-    const course = selected(await courseOf(place, 'en'), place.steps);
+    const course = selected(english.courses.get(place.lesson), place.steps);
     assert.deepEqual([course.route, place.step], [route, route[1]]);
   }
 });
