@@ -62,7 +62,12 @@ export class Parts {
       },
       signal,
     );
-    this.frame.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target)), { signal });
+    // A button's own handler can patch it into another button before the click has bubbled up.
+    let set = '[]';
+    const readSet = (/** @type {Event} */ { target }) =>
+      (set = /** @type {Element} */ (target).closest('[data-set]')?.getAttribute('data-set') ?? '[]');
+    this.frame.addEventListener('click', readSet, { capture: true, signal });
+    this.frame.addEventListener('click', ({ target }) => this.#click(/** @type {Element} */ (target), set), { signal });
     this.frame.addEventListener('keydown', (event) => this.#key(event), { signal });
     const saw = (/** @type {Event} */ { target }) => {
       const input = /** @type {HTMLInputElement} */ (target);
@@ -77,12 +82,11 @@ export class Parts {
     return this.plan.time ?? this.records.time;
   }
 
-  /** Handles buttons that are made anew with each report. Tables listen for their own. @param {Element} target */
-  #click(target) {
+  /** Handles buttons that are made anew with each report. Tables listen for their own. @param {Element} target @param {string} set its edits, as JSON */
+  #click(target, set) {
     if (this.now?.controls === 'none' || this.now?.preview || target.closest('.tablebox')) return;
     const { edit } = this.plan;
-    for (const [field, text] of JSON.parse(target.closest('[data-set]')?.getAttribute('data-set') ?? '[]'))
-      edit(field, text);
+    for (const [field, text] of JSON.parse(set)) edit(field, text);
     const cell = target.closest('[data-table="consumers-strip"] td');
     if (!cell) return;
     edit('members', cell.getAttribute('data-col') ?? '');
