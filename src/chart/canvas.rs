@@ -8,7 +8,7 @@ use alloc::{format, string::String, vec, vec::Vec};
 
 use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind, FontFamily,
-    FontStyle, FontTransform, text_anchor::HPos,
+    FontStyle, text_anchor::HPos,
 };
 use plotters_canvas::CanvasBackend;
 use wasm_bindgen::{Clamped, JsCast};
@@ -154,11 +154,7 @@ impl DrawingBackend for Canvas {
         // Text is drawn in CSS pixels, since a font's hinting and spacing depend on its size. No call fails for numbers.
         self.context.save();
         let _ = self.context.scale(UNIT * self.ratio, UNIT * self.ratio);
-        let (mut x, mut y) = (f64::from(x) / UNIT, f64::from(y) / UNIT);
-        if matches!(style.transform(), FontTransform::Rotate270) {
-            let _ = self.context.rotate(-core::f64::consts::FRAC_PI_2);
-            (x, y) = (-y, x);
-        }
+        let (x, y) = (f64::from(x) / UNIT, f64::from(y) / UNIT);
         let _ = self.context.fill_text(text, x, y);
         self.context.restore();
         Ok(())

@@ -33,12 +33,6 @@ pub fn percent_tenths(share: f64, labels: &Labels) -> String {
     number::percent(share, Precision::Tenths, labels.percent(), labels.separators())
 }
 
-/// [`percent`] without the percent sign, for a row or axis that shows the unit once.
-pub fn percent_digits(share: f64, labels: &Labels) -> String {
-    const NUMBER_ONLY_TEMPLATE: &str = "{n}";
-    number::percent(share, Precision::Compact, NUMBER_ONLY_TEMPLATE, labels.separators())
-}
-
 /// An inclusive range of partitions or consumers: `4–7`, or `4` if it has only one.
 pub fn range(first: u32, last: u32) -> String {
     if last > first { format!("{first}–{last}") } else { first.to_string() }

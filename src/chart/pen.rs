@@ -259,11 +259,10 @@ impl<'a> Pen<'a> {
         self.text_centered(center, Font::STRONG, color, "?");
     }
 
-    /// One line of text, with its capital letters centred on `y`, or on `x` if it runs upwards.
+    /// One line of text, with its capital letters centred on `y`.
     pub fn text(&mut self, (x, y): Point, anchor: Anchor, font: Font, color: Rgb, text: &str) {
         // A baseline on a whole pixel keeps the glyphs sharp.
-        let baseline = |middle: f64| (middle + font.size() * HALF_CAP_HEIGHT).round();
-        let position = if font.is_vertical { (baseline(x), y) } else { (x, baseline(y)) };
+        let position = (x, (y + font.size() * HALF_CAP_HEIGHT).round());
         self.scene.marks.push(Mark::Text { position, anchor, font, color, text: text.to_string() });
     }
 

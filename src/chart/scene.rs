@@ -8,7 +8,7 @@ use alloc::{string::String, vec::Vec};
 use core::convert::Infallible;
 
 use plotters_backend::{
-    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingErrorKind, FontFamily, FontStyle, FontTransform,
+    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingErrorKind, FontFamily, FontStyle,
     text_anchor::{HPos, Pos, VPos},
 };
 
@@ -85,13 +85,11 @@ pub(super) struct Font {
     size: u8,
     is_bold: bool,
     is_monospace: bool,
-    /// Whether the text runs upwards.
-    pub is_vertical: bool,
 }
 
 impl Font {
     /// The default, for labels and tick values.
-    pub const LABEL: Self = Self { size: 12, is_bold: false, is_monospace: false, is_vertical: false };
+    pub const LABEL: Self = Self { size: 12, is_bold: false, is_monospace: false };
     pub const STRONG: Self = Self { is_bold: true, ..Self::LABEL };
     pub const MEDIUM: Self = Self { size: 13, ..Self::STRONG };
     /// For partition numbers.
@@ -104,10 +102,6 @@ impl Font {
 
     pub const fn bold(self) -> Self {
         Self { is_bold: true, ..self }
-    }
-
-    pub const fn vertical(self) -> Self {
-        Self { is_vertical: true, ..self }
     }
 
     /// The font size in CSS pixels.
@@ -231,10 +225,6 @@ impl BackendTextStyle for TextStyle {
             Anchor::End => HPos::Right,
         };
         Pos::new(h_pos, VPos::Center)
-    }
-
-    fn transform(&self) -> FontTransform {
-        if self.font.is_vertical { FontTransform::Rotate270 } else { FontTransform::None }
     }
 
     fn style(&self) -> FontStyle {

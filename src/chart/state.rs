@@ -182,11 +182,6 @@ impl<'a> States<'a> {
         !self.pin.keys.is_empty() && !is_among_many
     }
 
-    /// Whether any hovered, focused or pinned key satisfies the predicate.
-    pub fn any_highlighted_key(&self, predicate: impl Fn(&KeyRow) -> bool) -> bool {
-        [&self.hover, &self.focus, &self.pin].iter().any(|selection| selection.keys.iter().any(|key| predicate(key)))
-    }
-
     /// Whether nothing is hovered, focused or pinned.
     pub fn is_idle(&self) -> bool {
         [&self.hover, &self.focus, &self.pin].iter().all(|selection| selection.pick.is_none())

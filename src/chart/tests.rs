@@ -12,7 +12,7 @@ use crate::{
     data,
     report::{KeyRow, Pick, Report, report},
     say::{Voice, Words},
-    scenario::{Lang, Table, TopicId, link},
+    scenario::{Lang, Table, link},
 };
 
 const CHARTS: [Chart; 3] = [Chart::Mapping, Chart::Matrix, Chart::Load];
@@ -100,7 +100,17 @@ fn the_draft_is_drawn_in_every_layout_and_moves_nothing() {
     for case in every_layout() {
         for (drawing, size, name) in case.views() {
             let (plain, typing) = (case.plain(drawing, size), case.typing(drawing, size));
-            assert!(plain.len() > 2 && typing.len() > plain.len() && typing.starts_with(&plain), "{name}");
+            assert!(plain.len() > 2 && typing != plain, "{name}");
+            if drawing == Drawing::Full(Chart::Load)
+                || drawing == Drawing::Small(Chart::Load)
+                || case.report.is_single()
+            {
+                // Names make room for it, and it may take the last of the busiest rows.
+                let axis = |marks: &[Mark]| rects(marks, Theme::LIGHT.edge).first().copied();
+                assert!(axis(&typing) == axis(&plain), "{name}");
+            } else {
+                assert!(typing.starts_with(&plain), "{name}");
+            }
             assert!(matches!(drawing, Drawing::Small(_)) || font_of(&typing, "cypr").is_some(), "{name}");
         }
     }
@@ -150,26 +160,31 @@ fn small_charts_keep_their_text_inside_and_have_few_marks_and_no_ghosts() {
 #[test]
 fn few_keys_can_be_counted_in_small_charts() {
     let case = Case::new(TREES, None);
+    let is_divider = |rect: &&Rect| rect.height <= 1.0;
     for size in SMALL {
         let matrix = case.plain(Drawing::Small(Chart::Matrix), size);
         assert_eq!(matrix.iter().filter(|mark| matches!(mark, Mark::Circle { .. })).count(), 1);
         assert_eq!(matrix.iter().filter(|mark| matches!(mark, Mark::Polygon { .. })).count(), 4);
-        assert_eq!(rects(&case.plain(Drawing::Small(Chart::Load), size), Theme::LIGHT.line2).len(), 2 * 5);
+        assert_eq!(
+            rects(&case.plain(Drawing::Small(Chart::Load), size), Theme::LIGHT.surface)
+                .iter()
+                .filter(is_divider)
+                .count(),
+            2 * 5
+        );
     }
 }
 
 #[test]
-fn a_typed_key_is_bold_in_mapping_and_ink_in_load() {
+fn a_typed_key_is_bold_in_mapping_and_load() {
     for keys in [12, 40, 1_000] {
         let mut case = Case::new("", Some(keys));
         let key = case.report.keys.rows.iter().rfind(|key| key.a != key.b).expect("a mismatch");
         case.report.typed.push(key.id);
-        let marks = |chart| case.plain(Drawing::Full(chart), PAGE);
-        assert!(
-            font_of(&marks(Chart::Mapping), key.key.as_deref().expect("a key")) == Some(Font::STRONG_KEY),
-            "{keys}"
-        );
-        assert_eq!(rects(&marks(Chart::Load), Theme::LIGHT.ink).len(), 2, "{keys}");
+        for chart in [Chart::Mapping, Chart::Load] {
+            let font = font_of(&case.plain(Drawing::Full(chart), PAGE), key.key.as_deref().expect("a key"));
+            assert!(font == Some(Font::STRONG_KEY), "{chart:?} with {keys} keys");
+        }
     }
 }
 
@@ -289,12 +304,9 @@ fn only_the_row_of_a_tag_that_overloads_a_master_loses_its_blue_sign() {
 }
 
 #[test]
-fn load_colours_the_hot_key_or_else_the_hot_partition() {
-    for (fields, is_partition, segments) in
-        [("", true, 6), ("b=6", true, 6), ("rows=a,90;b,5;c,5", false, 2), (TREES, false, 0)]
-    {
+fn load_colours_every_hot_partition_of_a_topic_with_an_orange_verdict() {
+    for (fields, segments) in [("", 3), ("b=6", 2), ("rows=a,90;b,5;c,5", 2), (TREES, 0)] {
         let case = Case::new(fields, None);
-        assert_eq!(case.report.colors_hot_partition(TopicId::A), is_partition, "{fields}");
         for (drawing, size) in [(Drawing::Full(Chart::Load), PAGE), (Drawing::Small(Chart::Load), SMALL[0])] {
             assert_eq!(rects(&case.plain(drawing, size), Theme::LIGHT.off).len(), segments, "{fields}");
         }
@@ -404,7 +416,7 @@ fn the_concealed_chart_shows_the_givens() {
     }
 }
 
-/// The box of a text that is drawn across, or along a bar.
+/// The box of a text.
 fn text_box(mark: &Mark) -> Option<(&str, Rect)> {
     let Mark::Text { position: (x, y), anchor, font, text, .. } = mark else { return None };
     let length = font.text_width(text);
@@ -413,13 +425,11 @@ fn text_box(mark: &Mark) -> Option<(&str, Rect)> {
         Anchor::Middle => length / 2.0,
         Anchor::End => length,
     };
-    let across = Rect::new(x - before, y - font.size() / 2.0, length, font.size());
-    let along = Rect::new(x - font.size() / 2.0, y + before - length, font.size(), length);
-    Some((text, if *font == Font::STRONG_KEY.vertical() { along } else { across }))
+    Some((text, Rect::new(x - before, y - font.size() / 2.0, length, font.size())))
 }
 
 #[test]
-fn a_pill_in_load_covers_no_label_on_any_partition() {
+fn the_draft_in_load_covers_no_label_on_any_partition() {
     let rows = "tenant-globex-international,6;tenant-acme-corporation;tenant-initech-europe;tenant-umbrella-health;tenant-hooli-cloud";
     for count in [6, 12, 24] {
         let mut case = Case::new(&format!("origin=own&topics=1&panel=load&a={count}&rows={rows}"), None);

@@ -70,6 +70,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
     let verifier = FixVerifier { scenario, before: Metrics::of(&report), is_full: measures_expensive_fixes, budget };
     // The open panel proposes and measures the fixes for its own question.
     report.panel_fixes = (panel::model(panel::answering(&report, open_panel)).fixes)(&verifier, &report)?;
+    report.withhold_salts();
     report.load.salted_keys = load::salt::salted_keys(scenario, &report.panel_fixes, budget)?;
     // The verdict has already proposed the fixes for co-partitioning.
     let proposed_fixes = core::mem::take(&mut report.verdict.fixes);

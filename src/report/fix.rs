@@ -9,7 +9,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::report::{TopicLoad, kind::CheckKind};
+use crate::report::{Overall, kind::CheckKind};
 use crate::scenario::TopicId;
 
 #[cfg(feature = "say")]
@@ -268,7 +268,7 @@ impl Fix {
     }
 
     /// Adds the risks of salting the keys of a topic that has this load.
-    pub(super) fn add_salt_risks(&mut self, load: &TopicLoad) {
+    pub(super) fn add_salt_risks(&mut self, load: Overall) {
         self.add_risks([Risk::SaltOrder, Risk::SaltJoin]);
         let null_keys_share_one_partition = load.null_keys().partition.is_some();
         if null_keys_share_one_partition {

@@ -1,7 +1,7 @@
 //! What there is to add to a result that has no certain problem. The first reservation makes its sign grey and leads its text.
 
 use super::{
-    Report, TopicLoad,
+    Overall, Report,
     kind::{CheckKind, VerdictKind},
     load::KeyCandidate,
     panel::{self, consumers::ConsumersAnswer, load::LoadAnswer},
@@ -102,9 +102,9 @@ impl Report {
         let skipped = candidate.load.traits.has_skipped_keys.then_some(Reservation::SkippedKeys);
         skipped
             .or(self.load.has_rejected_rows.then_some(Reservation::RejectedRows))
-            .or_else(|| candidate.load.overall().reservation(TopicId::named(self.load.of)))
+            .or_else(|| candidate.load.all_traffic().reservation(TopicId::named(self.load.of)))
             .filter(|_| {
-                candidate.has_hot_partition() != Some(true) || candidate.load.overall().may_be_hot_by_skipping()
+                candidate.has_hot_partition() != Some(true) || candidate.load.all_traffic().may_be_hot_by_skipping()
             })
     }
 
@@ -174,14 +174,14 @@ impl Report {
     }
 }
 
-impl TopicLoad {
+impl Overall<'_> {
     /// Whether the skipped keys are enough traffic to even the load out. One topic's key format skips them in both.
-    fn may_be_hot_by_skipping(&self) -> bool {
+    pub(super) fn may_be_hot_by_skipping(self) -> bool {
         self.traits.has_skipped_keys && self.max_over_mean.is_some_and(|skew| skew * self.traits.accepted_share < HOT)
     }
 
     /// The first reservation about this load, if no partition is hot.
-    fn reservation(&self, topic: TopicId) -> Option<Reservation> {
+    fn reservation(self, topic: TopicId) -> Option<Reservation> {
         // Otherwise the keys decide nothing.
         let skew = self.max_over_mean.filter(|_| self.keys > 0 && self.fair_share < 1.0)?;
         if self.traits.has_time_keys {

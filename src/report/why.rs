@@ -77,7 +77,8 @@ impl Report {
             }
             Panel::Load => {
                 let topic = self.load.hotter_topic().unwrap_or(TopicId::A);
-                let busiest = self.load.topic(topic).busiest;
+                let load = self.load.topic(topic);
+                let busiest = load.hot_keys.first().map(|hot| hot.partition).or(load.busiest);
                 heaviest(&|row| busiest.is_some() && topic.select(row.a, row.b) == busiest)
             }
             _ => heaviest(&|row| row.lines_up == Some(false)),

@@ -82,7 +82,7 @@ fn units_legend(voice: &Voice) -> Vec<LegendEntry> {
     if marked.is_empty() {
         return legend.finish();
     }
-    let swatch = if load.a.has_hot_key() { Swatch::HotBar } else { Swatch::SquareA };
+    let swatch = if load.a.all_traffic().has_hot_key() { Swatch::HotBar } else { Swatch::SquareA };
     let text = voice.message_with("caption.unit.marked", &values![key = key_names::brief(voice, &marked)]);
     legend.push(swatch, text.plain()).finish()
 }

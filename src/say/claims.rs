@@ -3,13 +3,7 @@
 use alloc::vec::Vec;
 
 pub use super::fix::promise::Promise;
-use super::{
-    Voice, Words,
-    caption::SaidCaption,
-    fix::{promise::promises, salt::copies_table},
-    key_cards::KeyCard,
-    sign,
-};
+use super::{Voice, Words, caption::SaidCaption, fix::promise::promises, key_cards::KeyCard, sign};
 use crate::{
     report::{Fix, MAX_ROWS, Report, attempt_open_panel, fix::Risk, load::traits::Order, panel, signed::Sign},
     scenario::{Scenario, TopicId},
@@ -44,8 +38,6 @@ pub struct FixClaims {
     pub fix: Fix,
     pub promises: Vec<Promise>,
     pub warns_of_order: bool,
-    /// Whether it tells the second topic to copy its records to every salt bucket.
-    pub copies_table: bool,
 }
 
 impl Claims {
@@ -71,7 +63,6 @@ impl Claims {
         let fixes = panel::offered(&report).into_iter().map(|fix| FixClaims {
             fix: fix.clone(),
             promises: promises(&voice, fix),
-            copies_table: copies_table(&voice, fix),
             warns_of_order: fix
                 .risk_kinds()
                 .any(|risk| matches!(risk, Risk::SaltOrder | Risk::KeyOrder | Risk::OldRecords)),

@@ -101,11 +101,6 @@ pub(super) fn describe(voice: &Voice, fix: &Fix) -> SaidFix {
     }
 }
 
-/// How to apply a fix, in words; empty if it has only a command.
-pub(super) fn in_words(voice: &Voice, fix: &Fix) -> Text {
-    instructions(voice, fix).map(|id| voice.message_with(id, &placeholders::for_fix(voice, fix))).unwrap_or_default()
-}
-
 /// The id of the [`SaltScope`] that a fix sets, which says which keys are salted; empty if the fix does not set it.
 fn new_salt_scope(fix: &Fix) -> &str {
     new_setting(fix, "salted")
@@ -189,9 +184,6 @@ fn instructions(voice: &Voice, fix: &Fix) -> Option<&'static str> {
         FixKind::KeyFormat => Some("fix.how.format"),
         FixKind::KeyColumn => Some("fix.how.column"),
         FixKind::OtherKey => Some("fix.how.key"),
-        FixKind::Salt | FixKind::SaltAll if salt::copies_table(voice, fix) => {
-            Some(if salts_only_hot_keys(fix) { "fix.how.salt.join.hot" } else { "fix.how.salt.join" })
-        }
         FixKind::Salt if salts_only_hot_keys(fix) => Some("fix.how.salt.hot"),
         FixKind::Salt | FixKind::SaltAll => Some("fix.how.salt"),
         // "Use the tools of {client} to change the partition count."

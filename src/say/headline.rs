@@ -9,7 +9,7 @@ use super::{Sentence, Text, Voice, fields, names, voice::Topic};
 use crate::{
     partitioner::{Rule, catalog::resolve},
     report::{
-        KeyRow, Report, Route, TopicLoad, TopicSettings, is_computed, kind::PlacementKind, load::overall::SeenNullKeys,
+        KeyRow, Overall, Report, Route, TopicSettings, is_computed, kind::PlacementKind, load::overall::SeenNullKeys,
     },
     scenario::Panel,
 };
@@ -105,7 +105,7 @@ fn null_keys(voice: &Voice) -> Text {
 }
 
 /// "Records with a null key (weight {weight}) go to partition {n}.", or how else the client places them; empty if the topic has none.
-fn null_keys_in(voice: &Voice, load: &TopicLoad) -> Text {
+fn null_keys_in(voice: &Voice, load: Overall) -> Text {
     let null_keys = load.null_keys();
     if null_keys.weight <= 0.0 {
         return Text::default();

@@ -25,7 +25,7 @@ impl KeyCard {
     }
 
     fn of(voice: &Voice, candidate: &KeyCandidate) -> Self {
-        let (load, reservation) = (candidate.load.overall(), voice.report.reservation_about_column(candidate));
+        let (load, reservation) = (candidate.load.all_traffic(), voice.report.reservation_about_column(candidate));
         let sign = match (candidate.has_hot_partition(), reservation) {
             (None, _) => Sign::Undecided,
             (Some(_), Some(_)) => Sign::Reserved,

@@ -39,7 +39,6 @@ choice! {
         DottedLine = "fair",
         Tick = "tick",
         HotBar = "hot",
-        StripedBar = "rest",
         DottedBar = "drawn",
         ObservedBar = "observed",
         ComputedOutline = "computed",

@@ -11,7 +11,7 @@ use alloc::{
 use super::{Text, Voice, names, panel::mapping::bars, ranges};
 use crate::{
     key::Format,
-    report::{KeyRow, PartitionRow, Pick, Report, TopicLoad, TopicSettings, flows::Source},
+    report::{KeyRow, Overall, PartitionRow, Pick, Report, TopicSettings, flows::Source},
     scenario::TopicId,
 };
 
@@ -154,7 +154,7 @@ fn topic_names(voice: &Voice) -> [String; 2] {
 }
 
 /// The load of the partitions `first..=last`; `None` unless that is a single, listed partition.
-pub(super) fn partition_row(load: &TopicLoad, first: u32, last: u32) -> Option<&PartitionRow> {
+pub(super) fn partition_row(load: Overall<'_>, first: u32, last: u32) -> Option<&PartitionRow> {
     if first != last {
         return None;
     }

@@ -80,6 +80,8 @@ impl Voice<'_> {
             Purpose::Confirm => None,
             _ => (text.advice)(self).filter(|_| fixes.is_empty()),
         };
+        advice =
+            advice.into_iter().chain(super::fix::salt::withheld(self)).reduce(|first, note| [first, note].join(" "));
         let heading = self.plain_message(match purpose {
             Purpose::Fix => "fix.title",
             Purpose::NextStep | Purpose::Confirm => "page.nextStep",

@@ -8,7 +8,7 @@ use super::{Text, Words, names, words::Value};
 #[cfg(feature = "chart")]
 use crate::text::Labels;
 use crate::{
-    report::{Report, TopicLoad, TopicSettings, flows::Source},
+    report::{Overall, Report, TopicSettings, flows::Source},
     scenario::{Panel, Setting, TopicId},
 };
 
@@ -43,7 +43,7 @@ pub struct Voice<'a> {
 pub(super) struct Topic<'a> {
     pub id: TopicId,
     pub settings: &'a TopicSettings,
-    pub load: &'a TopicLoad,
+    pub load: Overall<'a>,
 }
 
 impl<'a> Voice<'a> {
@@ -209,10 +209,7 @@ impl<'a> Voice<'a> {
     }
 
     pub(super) fn topic(&self, id: TopicId) -> Topic<'a> {
-        let load = &self.report.load;
-        // CSV has the numbers of the report's public fields.
-        let load = if self.words.is_machine_readable() { id.select(&load.a, &load.b) } else { load.topic(id) };
-        Topic { id, settings: self.report.settings.topic(id), load }
+        Topic { id, settings: self.report.settings.topic(id), load: self.report.load.topic(id) }
     }
 
     /// Topics A and B. With one topic, B repeats A.

@@ -30,31 +30,32 @@ test('a scan among Kafka keys offers the Redis tab', async ({ page }) => {
 });
 
 test('after a salt, its key says so, and the others keep their partitions', async ({ page }) => {
-  await open(page, HOT_TENANT, false);
+  await open(page, `${HOT_TENANT}&join=none`, false);
   const acme = page.locator('.described li').filter({ hasText: 'acme' }).locator('.where');
   const partitions = await acme.textContent();
   expect(partitions).toMatch(/^\d+$/);
   await applyFix(page);
   await expect.poll(() => page.locator('co-partition').evaluate(({ link }) => link)).toContain('b.salt=');
   await expect(acme).toHaveText(partitions);
-  await expect(page.getByRole('button', { name: 'globex salted', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'globex, salted', exact: true })).toBeVisible();
   await expect(page.locator('.where[data-salted="salted"]')).toHaveCount(1);
 });
 
-test('the preview of a salted join charts the topic of its headline', async ({ page }) => {
-  await open(page, `${HOT_TENANT}&a.name=orders&b.name=tenants`, false);
-  await act(page, 'preview').click();
-  await expect(sentence(page)).toContainText('orders');
-  await page.evaluate(() => {
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    window.titles = new Set();
-    CanvasRenderingContext2D.prototype.fillText = function (text, ...position) {
-      if (text.startsWith('partition of')) window.titles.add(text);
-      fillText.call(this, text, ...position);
-    };
-  });
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await expect.poll(() => page.evaluate(() => [...window.titles])).toEqual(['partition of orders']);
+test('under a join, a note replaces the salt, and its button leads to the slider', async ({ page }) => {
+  for (const [link, hasOtherFix] of [
+    [HOT_TENANT, false],
+    ['v1:b=6&panel=load', true],
+  ]) {
+    await page.goto('about:blank');
+    await open(page, link, false);
+    if (hasOtherFix) await act(page, 'preview').click();
+    await expect(page.locator('.fix')).toContainText('A salt breaks this join.');
+    await expect(page.locator('.fix')).not.toContainText(/Salt .* into/);
+    if (hasOtherFix) await page.getByText('A salt breaks this join.').click();
+    await act(page, 'not-joined').click();
+    await expect(page.getByRole('slider', { name: 'Salt buckets' })).toBeVisible();
+    await expect(sentence(page)).toContainText(/with salting/i);
+  }
 });
 
 test('on a phone, the names of the topics give way to the note of a preview', { tag: '@full' }, async ({ page }) => {

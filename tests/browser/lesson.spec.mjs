@@ -289,7 +289,7 @@ test("a puzzle says by itself when it is solved", { tag: "@smoke" }, async ({ pa
   await expect.poll(() => page.locator('canvas[data-chart="load"]').first().evaluate((canvas) => {
     const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
     copy.drawImage(canvas, 0, 0);
-    return new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer).filter((pixel) => pixel === 0xff9a6608).length / canvas.width;
+    return new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer).filter((pixel) => pixel === 0xff9a6608).length / canvas.height;
   })).toBeGreaterThan(1);
   const salt = page.getByLabel("salt suffixes");
   for (const [value, solved] of [["4", 0], ["14", 1]]) {

@@ -275,11 +275,11 @@ test("both topics are drawn, and a way to spread the load is taken from its line
   await expect(page.locator(".heads")).toContainText("notifications");
   // Twice the partitions leave the busiest as it is, and halve the mean.
   await expect(page.locator(".ways li").last()).toContainText("12 partitions");
-  await go(page, "v1:a=8&b=6&panel=load&load.of=a");
+  await go(page, "v1:a=8&b=6&join=none&panel=load&load.of=a");
   await expect(page.locator(".ways [data-certain] .number")).toHaveAttribute("title", /^33/);
   const best = await shares.first().textContent();
   await page.locator(".ways button").first().click();
-  await expect(page).toHaveURL(/a\.salt=5.*b\.salt=5/);
+  await expect(page).toHaveURL(/a\.salt=5/);
   await expect(page.locator(".ways [data-certain] .number")).toHaveText(best);
 });
 

@@ -67,7 +67,7 @@ test('"one of 500 tenants has 40%: what helps?" takes at most eight actions', as
   await expect(headline(page)).toContainText('Hot key: tenant-7 has 40%');
   await expect(page.locator('.fix')).toContainText(/salt/i);
   expect((await report(page)).keys.distinct).toBe(500);
-  await user.click(button(page, 'Preview'));
+  await user.click(button(page, 'These topics are not joined'));
   await expect(button(page, 'Apply')).toBeVisible();
   expect(user.actions).toBeLessThanOrEqual(MAX_ACTIONS);
 });
@@ -134,7 +134,7 @@ test('rows are edited by keyboard, and stay in their order', { tag: '@full' }, a
   await page.keyboard.press('F2');
   await page.keyboard.type('initech\n');
   await enter(share(page, 'initech'), '55');
-  await expect(headline(page)).toContainText('initech and globex have 95%');
+  await expect(headline(page)).toContainText('initech has 55%');
   await expect(names(page)).toHaveText(['globex', 'initech', 'tenant-<1..500>']);
   await axe(page, { fromShadowDom: ['co-partition', '.sheet'] });
   await enter(share(page, 'initech'), '');
@@ -162,7 +162,7 @@ for (const keys of [500, 500_000])
         expect(await bars()).not.toBe(drawn);
       }
       await page.mouse.up();
-      await expect(headline(page)).toContainText('globex and acme have 60%');
+      await expect(headline(page)).toContainText('globex has 50%');
       await expect(share(page, 'acme')).toHaveValue('10%');
       await button(page, 'Undo').click();
       expect((await report(page)).link).toBe(before);

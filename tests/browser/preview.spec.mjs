@@ -19,7 +19,7 @@ const LINKS = [
   'v1:panel=alignment',
   'v1:panel=load',
   'v1:b=6&members=4&assignor=roundrobin&panel=consumers',
-  'v1:panel=plan&members=8',
+  'v1:join=none&panel=plan&members=8',
   'growing-lag',
   'v1:panel=records',
   'crossslot',
@@ -94,7 +94,7 @@ test('Before and After switch the chart, the counts and the key list', { tag: '@
   await press(page, 'Preview');
   await expect(button(page, 'After 10 of 10')).toHaveAttribute('aria-pressed', 'true');
   await expect(counts).toContainText('8 partitions instead of 6');
-  await expect(places).toHaveAccessibleName(/6 6 same partition$/);
+  await expect(places).toHaveAccessibleName(/A: partition 6, B: partition 6, same partition$/);
   const after = await picture(page);
 
   await press(page, 'Before 1 of 10');

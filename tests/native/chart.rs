@@ -306,8 +306,8 @@ fn an_svg_says_its_size_in_css_pixels() {
 #[test]
 fn the_scale_of_the_load_has_a_few_lines_whatever_the_weights() {
     for (text, top) in [
-        ("v1:topics=1&rows=a;!null,1000000", "20%"),
-        ("v1:topics=1&rows=a;!null,144115188075855", "20%"),
+        ("v1:topics=1&rows=a;!null,1000000", "17%"),
+        ("v1:topics=1&rows=a;!null,144115188075855", "17%"),
         ("v1:a=1&rows=a&a.null=99", "100%"),
         ("v1:a=10000&rows=a", "100%"),
     ] {
@@ -542,11 +542,8 @@ impl DrawingBackend for Recorder {
             HPos::Center => -width / 2.0,
             HPos::Right => -width,
         };
-        let area = if matches!(style.transform(), FontTransform::Rotate270) {
-            [x - size * 0.72, y - start - width, x, y - start]
-        } else {
-            [x + start, y - size * 0.72, x + start + width, y]
-        };
+        assert!(matches!(style.transform(), FontTransform::None), "{text} is rotated");
+        let area = [x + start, y - size * 0.72, x + start + width, y];
         self.drawn.borrow_mut().push(Drawn::Text { area, size, text: text.to_owned(), is_key: mono });
         Ok(())
     }
@@ -845,17 +842,15 @@ fn load_marks_no_partition_as_hot_in_a_small_sample() {
 }
 
 #[test]
-fn load_colours_only_the_hot_keys() {
+fn load_colours_only_the_hot_partitions() {
     let coloured = |text: &str, keys| {
         let report = Told(keys).report(text);
-        let drawn = svg(Chart::LoadA, &report, &Told("").look(Chart::LoadA, WIDE)).to_lowercase();
-        let [red, green, blue] = Theme::LIGHT.off.bytes();
-        let fill = format!("fill=\"#{red:02x}{green:02x}{blue:02x}\"");
-        let bars = drawn.lines().filter(|line| line.starts_with("<path") && line.contains(&fill)).count();
-        (report.load.a.verdict, bars)
+        let (drawn, _) = record(Chart::LoadA, &report, &Told("").look(Chart::LoadA, WIDE));
+        (report.load.a.verdict, scale::rects(&drawn, Theme::LIGHT.off.bytes()).count())
     };
     assert_eq!(coloured(HOT_REGION, ""), (Some("hot-key"), 1));
-    assert_eq!(coloured("v1:topics=1&a=12&rows=a,40;b,10;c,8;d,8;e,8;f,8;g,8;h,5;i,5", ""), (Some("hot-key"), 2));
+    // bandung is above the mean, but below 1.5 times it.
+    assert_eq!(coloured(&format!("{HOT_REGION}&a=12"), ""), (Some("hot-key"), 1));
     assert_eq!(coloured("v1:a=2", "keys=1000"), (Some("even"), 0));
 }
 

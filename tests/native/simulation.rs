@@ -217,7 +217,7 @@ fn check_promise(tally: &mut Tally, cluster: &Cluster, promise: Promise, is_appl
     tally.check(claim, is_applied, holds);
 }
 
-fn check_fix(tally: &mut Tally, case: &Case, FixClaims { fix, promises, warns_of_order, copies_table }: &FixClaims) {
+fn check_fix(tally: &mut Tally, case: &Case, FixClaims { fix, promises, warns_of_order }: &FixClaims) {
     let (before, mut after) = (&case.cluster, case.cluster.with(&fix.edits));
     let topics = before.topics();
     if case.has_candidates {
@@ -238,7 +238,7 @@ fn check_fix(tally: &mut Tally, case: &Case, FixClaims { fix, promises, warns_of
         let keeps_salt = fix.edits.iter().all(|[field, _]| field != "b.salt");
         let was_whole = is_all_sent(before, "a") && before.joins_every_record(was_copied);
         let has_no_warning = fix.leaves.is_empty() && !promises.contains(&Promise::Skips);
-        let is_whole = after.joins_every_record(*copies_table || (was_copied && keeps_salt));
+        let is_whole = after.joins_every_record(was_copied && keeps_salt);
         tally.check(Claim::FixKeepsRecords, was_whole && has_no_warning, is_whole);
     }
     if before.get("join") == "keyed" && topics.len() > 2 {

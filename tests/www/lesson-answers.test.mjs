@@ -177,3 +177,12 @@ test('a draining backlog is shown before it is gone, however small', () => {
     assert.ok(report.plan.lag.bySecond[drainingSecond(report)] > 0, `after ${seconds} s`);
   }
 });
+
+test('with spread records, a lesson has the share of the chart, or says which it has', () => {
+  const answerOf = (path) => {
+    const step = stepOf({ link: 'v1:topics=1&a.null=80&panel=load', question: 'How much?', figure: path });
+    return plain(open(step).answer.headline);
+  };
+  assert.equal(answerOf('load.a.overall.busiestShare'), 'The busiest partition gets 24.1% of the traffic.');
+  assert.equal(answerOf('load.a.busiestShare'), 'The busiest gets 54% of the traffic with a fixed partition.');
+});

@@ -201,7 +201,7 @@ test("a solved puzzle never shows its limit as the result", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[0];
   const report = work(link);
   for (const value of [0.48, 0.4994, 0.4996, 0.5]) {
-    report.load.a.busiestShare = value;
+    report.load.a.overall.busiestShare = value;
     assert.equal(isSolved(puzzle, report, link, link), number(value, "share", english.words) !== "50%");
   }
 });

@@ -24,7 +24,7 @@ const TABLE = 'tenant,count\nglobex,40\nacme,10\n';
 const FIVE = 'k1\nk2\nk3\nk4\nk5\n';
 
 test("a preset's names and a fix for its keys go with those keys, and its counts stay as assumptions", async () => {
-  const page = new Page(presetLink('hot-region')).preview().do({ type: 'apply' });
+  const page = new Page(presetLink('hot-region')).do(edit('join', 'none')).preview().do({ type: 'apply' });
   // Four regions, and the 14 buckets of the hot one.
   assert.equal(page.report.keys.distinct, 18);
   const { partitions } = page.report.settings.a;

@@ -120,7 +120,7 @@ export class App {
       saveTable: (id) => parts.share.saveTable(id),
       compareClients: () => this.#details.compareClients(),
     });
-    this.#previewFix = new PreviewFix(context, (fix) => this.#footer.choose(fix));
+    this.#previewFix = new PreviewFix(context, this.#footer);
     this.#firstScreen = new FirstScreen(
       {
         frame: this.element,

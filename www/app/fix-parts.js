@@ -28,3 +28,13 @@ export async function copyCommand(pressed, fix, { words }) {
   const code = pressed.parentElement?.querySelector('code');
   if (!(await copyInto(pressed, words, () => fix?.command ?? '')) && code) getSelection()?.selectAllChildren(code);
 }
+
+/** What takes the place of a salt under a join; `null` if none is withheld. @param {Now} now */
+export function saltNote({ report, words }) {
+  if (!report.load.withholdsSalt) return null;
+  return {
+    title: words.text('fix.noSalt'),
+    text: el('p', { class: 'how' }, `${words.text('fix.noSalt.why')} ${words.text('fix.salt.finerKey')}`),
+    button: button('not-joined', words.text('fix.notJoined')),
+  };
+}

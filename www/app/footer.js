@@ -7,7 +7,7 @@ import { patternNode } from '../keys/offer.js';
 import { partLabel } from '../panels/key-parts.js';
 import { button } from '../ui/button.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
-import { copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { copyCommand, instructions, ranked, riskList, saltNote } from './fix-parts.js';
 import { prefixStep } from './redis-prefixes.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -96,7 +96,15 @@ function offer(fix, now, isExpanded) {
   const title = settle.length > 0 ? button('risks', fix.title, { ...expanded, class: 'link under' }) : fix.title;
   const head = line({ ...text, title, remark: verdict.advice ?? '' }, settle.length > 0 ? settle : [show]);
   const notes = further.length > 0 ? riskList(risks(fix.id)) : el('p', { class: 'how' }, main ?? '');
-  return isExpanded ? [head, instructions(fix, now), notes, ...otherFixes(fix, now)] : [head];
+  return isExpanded
+    ? [head, instructions(fix, now), notes, ...otherFixes(fix, now), ...(withheldSalt(now) ?? [])]
+    : [head];
+}
+
+/** @param {Now} now */
+function withheldSalt(now) {
+  const note = saltNote(now);
+  return note && [line({ heading: now.words.text('page.note'), title: note.title }, [note.button]), note.text];
 }
 
 /** What to do if there is no fix: advice, counts to confirm, or another panel's problem. @param {Now} now */
@@ -182,6 +190,7 @@ export class Footer {
   #isExpanded = null;
   /** Paper has no buttons, so the command is printed. */
   #isPrinted = false;
+  #awaitsSalt = false;
   /** @type {Fix | null} */
   shown = null;
   element = el('section', { class: 'fix', part: 'fix' });
@@ -219,6 +228,8 @@ export class Footer {
         return awaitedCounts(now).forEach((field) => actions.edit(field, String(countOf(field, now).value)));
       case 'confirm-clients':
         return awaitedClients(now).forEach(({ field, client }) => actions.edit(field, client));
+      case 'not-joined':
+        return this.offerSalt();
       case 'risks':
         this.#isExpanded = pressed.ariaExpanded !== 'true';
         return this.update(now);
@@ -226,6 +237,12 @@ export class Footer {
       case 'other':
         if (fix) this.choose(fix);
     }
+  }
+
+  /** Clears the join, and previews the salt that it has withheld. */
+  offerSalt() {
+    this.#awaitsSalt = true;
+    this.#context.actions.edit('join', 'none');
   }
 
   /** Previews a fix, or shows its command if it cannot be previewed. @param {Fix} fix */
@@ -242,6 +259,11 @@ export class Footer {
     const hadFocus = this.element.matches(':focus-within');
     const fixes = ranked((this.#now = now));
     this.shown = fixes.find(({ id }) => id === this.#chosen) ?? fixes[0] ?? null;
+    if (this.#awaitsSalt && !now.report.load.withholdsSalt) {
+      const salt = fixes.find(({ set }) => set.some(([field, value]) => field.endsWith('.salt') && Number(value) > 1));
+      this.#awaitsSalt = false;
+      if (salt) queueMicrotask(() => this.choose(salt));
+    }
     const content = this.#content(now);
     this.element.hidden = content.length === 0;
     setAttribute(this.element, 'aria-label', this.shown ? now.said.verdict.heading : now.words.text('page.nextStep'));
@@ -255,7 +277,7 @@ export class Footer {
     if (assumed) return [line(assumed.text, assumed.buttons)];
     if (!fix) {
       const { actions } = this.#context;
-      const step = tagStep(now) ?? manyKeysStep(now, actions) ?? nextStep(now);
+      const step = tagStep(now) ?? withheldSalt(now) ?? manyKeysStep(now, actions) ?? nextStep(now);
       return step.length > 0 ? step : busyKeyStep(now, actions);
     }
     // The command is the point of a diagnosis, and of a view without a chart.

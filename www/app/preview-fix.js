@@ -2,7 +2,7 @@
 
 import { button } from '../ui/button.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
-import { copyCommand, instructions, ranked, riskList } from './fix-parts.js';
+import { copyCommand, instructions, ranked, riskList, saltNote } from './fix-parts.js';
 import { Ways } from './ways.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -52,17 +52,20 @@ export class PreviewFix {
   #goal = el('h2', { class: 'title' });
   #ways;
   #details = el('div', { class: 'way-details' });
+  #footer;
+  #note = el('details', { class: 'salt-note' });
   #description = el('div', { class: 'description' });
   #decision = el('div', { class: 'decision' });
   /** @type {Fix | null} */
   shown = null;
   element = el('section', { class: 'fix previewed', part: 'fix' }, this.#description, this.#decision);
 
-  /** @param {import('../element/controller.js').Context} context @param {(fix: Fix) => void} choose shows another fix */
-  constructor(context, choose) {
+  /** @param {import('../element/controller.js').Context} context @param {Pick<import('./footer.js').Footer, 'choose' | 'offerSalt'>} footer */
+  constructor(context, footer) {
+    this.#footer = footer;
     this.#actions = context.actions;
-    this.#ways = new Ways(context, choose);
-    this.#description.append(this.#kind, this.#goal, this.#ways.element, this.#details);
+    this.#ways = new Ways(context, (fix) => footer.choose(fix));
+    this.#description.append(this.#kind, this.#goal, this.#ways.element, this.#details, this.#note);
     this.element.addEventListener('click', (event) => this.#click(event), { signal: context.signal });
   }
 
@@ -77,6 +80,8 @@ export class PreviewFix {
         return;
       case 'back':
         return this.#actions.closePreview();
+      case 'not-joined':
+        return this.#footer.offerSalt();
       case 'copy':
         return void copyCommand(pressed, this.#chosen, now);
       case 'fold': {
@@ -105,6 +110,9 @@ export class PreviewFix {
     setText(this.#goal, goal);
     this.#ways.update(now, preview, goal);
     patch(this.#details, way ? details(way, now, this.#open) : []);
+    const note = saltNote(now);
+    this.#note.hidden = !note;
+    patch(this.#note, note ? [el('summary', {}, note.title), note.text, note.button] : []);
     patch(this.#decision, decision(now));
     if (!wasOpen) this.#description.scrollTop = 0;
   }

@@ -31,12 +31,8 @@ export class Charts {
 
   /** The engine's name of a chart. A preview compares the load of one topic, now and with the fix. @param {string} chart */
   #name(chart) {
-    const { session, store } = this.#context;
-    if (chart !== 'load' || !session.preview || !session.report) return chart;
-    // As in the headline: a salted join's second topic is a copied table, whose load is unknown.
-    const [{ settings, load }, fields] = [session.report, new Map(store.preview?.fields)];
-    const isSalted = (/** @type {'a' | 'b'} */ id) => Number(fields.get(`${id}.salt`) ?? settings[id].salt) > 1;
-    return `load-${settings.join !== 'none' && isSalted('a') && isSalted('b') ? 'a' : load.of}`;
+    const { preview, report } = this.#context.session;
+    return chart === 'load' && preview && report ? `load-${report.load.of}` : chart;
   }
 
   /** The view that is drawn. It is evaluated again if another element has restarted the engine. */

@@ -27,12 +27,10 @@ export class Legend {
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ said, typed, report, words, controls, still }) {
-    const marksTyped = typed.length > 0 && !report.settings.isOwn && said.charts[0]?.id === 'load';
-    const legend = marksTyped ? [...said.legend, { swatch: 'typed', text: words.text('page.legend.typed') }] : said.legend;
+  update({ said, report, words, controls, still }) {
     const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;
-    patch(this.list, legendEntries('li', legend));
+    patch(this.list, legendEntries('li', said.legend));
     setText(this.earlier, words.text('page.earlier'));
     setText(this.hint, words.text('legend.drag'));
     this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;

@@ -214,8 +214,8 @@ export class Lesson {
       : question({ ...shown, ...position, words });
     const link = current?.link ?? shown.concealed;
     // All states share the scale of the tallest bar.
-    const scale = Math.max(...[...reports.filter(({ settings }) => settings.panel === 'load'), begun ?? reports[0]].flatMap(({ load }) => [load.a.busiestShare ?? 0, load.b.busiestShare ?? 0]));
-    const limit = step.puzzle?.goals.find((goal) => goal.figure === 'load.a.busiestShare')?.below;
+    const scale = Math.max(...[...reports.filter(({ settings }) => settings.panel === 'load'), begun ?? reports[0]].flatMap(({ load }) => [load.a.overall.busiestShare ?? 0, load.b.overall.busiestShare ?? 0]));
+    const limit = step.puzzle?.goals.find((goal) => goal.figure === 'load.a.overall.busiestShare')?.below;
     this.talk.replaceChildren();
     this.stage.show(parts, { link, theme, scale, isConcealed: !current, goal: limit && limit * reports[0].settings.a.partitions }, words);
   }

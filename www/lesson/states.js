@@ -6,7 +6,7 @@ import { cycleLength, cycleSummary } from '../ui/cycle.js';
 import { figure, filled, guessesFor, isRight, told } from './asked.js';
 import { guessIn, placeIn, scenariosOf } from './place.js';
 import { completed, unsetText } from './unset.js';
-import { valueAt } from './values.js';
+import { overallPath, valueAt } from './values.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../pkg/copartition.js').Text} Text */
@@ -219,6 +219,11 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
     // An id means nothing to a student, so the label of the correct choice comes first.
     const label = change === step.bet && choices.find(({ text, is, isCorrect }) => isCorrect && text !== is)?.text;
     return say(label ? [/[.!?]$/.test(label) ? `${label} ` : `${label}. `, ...lead] : lead, rest);
+  }
+  const overall = told(figure(report, overallPath(path)), words);
+  if (overall !== value) {
+    const id = path.endsWith('maxOverMean') ? 'lesson.answer.fixed.skew' : 'lesson.answer.fixed';
+    return say([words.text(id, { value })], [words.text('lesson.answer.fixed.why', { value: overall })]);
   }
   const isOtherPanel = known !== undefined && !known.panels.includes(report.settings.panel);
   const lacksPairs = known?.literalKeys === false && report.settings.literalKeys;

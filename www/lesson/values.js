@@ -44,8 +44,8 @@ export const VALUES = [
     needs: ['members'],
     explainedBy: ['lookups-hit', 'lookups-miss'],
   },
-  { id: 'busiest', path: 'load.a.busiestShare', panels: ['load'], explainedBy: LOADS },
-  { id: 'skew', path: 'load.a.maxOverMean', panels: ['load'], explainedBy: LOADS },
+  { id: 'busiest', path: 'load.a.overall.busiestShare', panels: ['load'], explainedBy: LOADS },
+  { id: 'skew', path: 'load.a.overall.maxOverMean', panels: ['load'], explainedBy: LOADS },
   {
     id: 'consumers',
     path: 'consumers.keysTogether of consumers.keys',
@@ -88,8 +88,12 @@ export function panelsOf(path) {
   return valueAt(path)?.panels ?? VALUES.flatMap((value) => (value.path.startsWith(part) ? value.panels : []));
 }
 
+/** The path of a load's figure for all traffic. Released lessons name the one without spread records. @param {string} path */
+export const overallPath = (path) =>
+  path.replace(/^(load\.[ab])\.(busiestShare|busiestKeyShare|maxOverMean)$/, '$1.overall.$2');
+
 /** @param {string | undefined} path */
-export const valueAt = (path) => VALUES.find((value) => value.path === path);
+export const valueAt = (path = '') => VALUES.find((value) => value.path === overallPath(path));
 
 /** The values that a scenario's topics and keys allow. @param {Report} report */
 export const valuesOf = ({ settings }) =>

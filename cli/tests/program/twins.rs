@@ -168,7 +168,7 @@ fn a_producer_command_does_not_confirm_a_partition_count() {
 #[test]
 fn a_column_is_the_key_unless_it_is_a_date_a_price_or_a_message() {
     check(LOAD, "month-prefix.csv", "key stream", ["market:", "3 Mar 10:"], "key side");
-    check(LOAD, "id-as-time.txt", "badge", ["badge", "timestamp"], "adding partitions cannot");
+    check(LOAD, "id-as-time.txt", "badge", ["badge", "timestamp"], "8.64× the average load");
     check(LOAD, "price-as-key.txt", "key Date", ["$", "S"], "key Last");
     assert!(answer(LOAD, &fixture("message-as-key.txt")).contains("key column 2"));
     assert!(answer(LOAD, &fixture("message-as-key.txt").replace(' ', "_")).contains("key column 4"));

@@ -1,92 +1,52 @@
-//! The load with one candidate key column. All candidates share a scale, so the bars need no axis. Lengths are in CSS pixels.
+//! The load with one candidate key column. All candidates share a scale, so the columns need no axis. Lengths are in CSS pixels.
 
-use alloc::string::ToString;
-
-use super::names;
+use super::{
+    columns::{Columns, NUMBERS_HEIGHT},
+    model::{Scale, Topic},
+};
 use crate::{
     chart::{
-        geometry::Rect,
-        marked::{PILL_HEIGHT, Role},
-        number,
-        pen::{MEAN_DASH, Pen},
-        placement::{BarPart, Space, keep_inside},
-        scene::Font,
-        state::States,
+        geometry::Rect, key_labels, number, pen::Pen, placement::keep_inside, scene::Font, side::Side, state::States,
     },
-    report::{Report, TopicLoad, load::Bar},
+    report::{Report, load::Bar},
 };
 
-/// For the share above the tallest bar.
-const MARGIN_TOP: f64 = 22.0;
-/// For the partition numbers.
-const MARGIN_BOTTOM: f64 = 20.0;
-const BAR_FRACTION: f64 = 0.86;
-const MIN_HOT_WIDTH: f64 = 3.0;
-const LABEL_GAP: f64 = 8.0;
+/// For the share above the tallest column, and a key's marker.
+const MARGIN_TOP: f64 = 30.0;
+const LABEL_OFFSET: f64 = 11.0;
+const GAP: f64 = 6.0;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States, index: usize) {
     let Some(candidate) = report.load.candidates.get(index) else { return };
-    let (theme, labels, width, load) = (pen.theme, &pen.look.labels, pen.look.width, candidate.load.overall());
-    let all_bars = report.load.candidates.iter().flat_map(|one| &one.load.overall().bars);
-    let peak = all_bars.map(Bar::height).fold(f64::MIN_POSITIVE, f64::max);
-    let baseline = pen.look.height - MARGIN_BOTTOM;
-    let y = |share: f64| (baseline - (baseline - MARGIN_TOP) * share / peak).round();
-    let pitch = width / load.bars.len().max(1) as f64;
-    let bar_rect = |index: usize, share: f64| {
-        let bar_width = (pitch * BAR_FRACTION).max(1.0);
-        Rect::snapped(pitch * (index as f64 + 0.5) - bar_width / 2.0, y(share), bar_width, baseline - y(share))
-    };
-    let color = if pen.look.forced.is_some() || pitch < LABEL_GAP { theme.rest } else { theme.line2 };
-    let mut space = Space::new(Rect::new(0.0, 0.0, width, baseline));
-    for (index, Bar { share, random, .. }) in load.bars.iter().enumerate() {
-        space.reserve(bar_rect(index, share + random));
-        pen.fill_rect(bar_rect(index, share + random), theme.line);
-        pen.fill_rect(bar_rect(index, *share), color);
-    }
-    pen.rect(0.0, baseline, width, 1.0, theme.edge);
-    draw_numbers(pen, load, pitch, baseline + MARGIN_BOTTOM / 2.0 + 1.0);
-
-    let busiest = load.busiest.map(|partition| load.bar_index(partition));
-    let is_hot = candidate.has_hot_partition() == Some(true);
-    if let Some((index, bar)) = busiest.and_then(|index| Some((index, load.bars.get(index)?))) {
-        let rect = bar_rect(index, bar.height());
-        let text = number::percent(load.busiest_share.unwrap_or(0.0), labels);
-        let total = space.line_at((rect.center_x(), rect.y - MARGIN_TOP / 2.0), Font::LARGE.text_width(&text));
-        space.reserve(total);
-        pen.text_centered(total.center(), Font::LARGE, if is_hot { theme.off } else { theme.ink }, &text);
-        if is_hot {
-            let fill = |pen: &mut Pen, rect: Rect| {
-                pen.fill_rect(Rect { width: rect.width.max(MIN_HOT_WIDTH), ..rect }, theme.off);
-            };
-            let mut hot_shares = alloc::vec![0.0; load.bars.len()];
-            for hot in &load.hot_keys {
-                let index = load.bar_index(hot.partition);
-                hot_shares[index] += hot.share;
-                fill(pen, bar_rect(index, hot_shares[index]));
-            }
-            let hot = bar_rect(index, load.busiest_key_share.filter(|_| load.has_hot_key()).unwrap_or(bar.share));
-            fill(pen, hot);
-            if let Some(key) = load.busiest_key.as_ref().filter(|_| load.has_hot_key()) {
-                let part = BarPart { bar: rect, top: total.y, level: names::label_level(hot) };
-                names::draw_beside(pen, report, (key, 0..=usize::MAX), part, theme.off, &mut space);
-            }
-        }
-    }
-    let mean = load.fair_share * f64::from(load.partitions_per_bar());
-    pen.dashed_hline(0.0, width, y(mean.min(peak)) + 0.5, 1.0, theme.ink, MEAN_DASH);
+    let (heat, width) = (candidate.heat(), pen.look.width);
+    let all_bars = report.load.candidates.iter().flat_map(|one| &one.load.all_traffic().bars);
+    let scale = Scale::up_to(all_bars.map(Bar::height).fold(0.0, f64::max));
+    let mut topic = Topic::new(heat, Side::A, &scale, false);
     // The report's keys are those of the selected column.
-    for marked in states.marked_keys().into_iter().filter(|marked| candidate.is_key && marked.role != Role::Typed) {
-        let Some(index) = marked.key.a.map(|partition| load.bar_index(partition)) else { continue };
-        marked.pill_with_partition(width).draw(pen, (pitch * (index as f64 + 0.5), baseline - PILL_HEIGHT / 2.0));
+    if candidate.is_key {
+        topic.emphasize(states, if report.load.of == "b" { Side::B } else { Side::A }, &scale);
     }
-}
+    let area = Rect::new(0.0, MARGIN_TOP, width, pen.look.height - MARGIN_TOP - NUMBERS_HEIGHT - 2.0);
+    let columns = Columns::new(&topic, area);
+    columns.draw(pen);
+    columns.draw_mean(pen);
+    columns.draw_numbers(pen, area.bottom());
 
-fn draw_numbers(pen: &mut Pen, load: &TopicLoad, pitch: f64, y: f64) {
-    let widest = Font::LABEL.text_width(&load.bars.last().map_or(0, |bar| bar.first).to_string());
-    let step = number::label_step(pitch, widest + LABEL_GAP) as usize;
-    for (index, bar) in load.bars.iter().enumerate().step_by(step) {
-        let text = bar.first.to_string();
-        let x = keep_inside(pitch * (index as f64 + 0.5), Font::LABEL.text_width(&text), 0.0..=pen.look.width);
-        pen.text_centered((x, y), Font::LABEL, pen.theme.ink3, &text);
+    let load = heat.load;
+    let Some(busiest) = load.busiest.map(|partition| load.bar_index(partition)).filter(|at| *at < topic.rows.len())
+    else {
+        return;
+    };
+    let share = number::percent(load.busiest_share.unwrap_or(0.0), &pen.look.labels);
+    let (column, half) = (columns.extent(busiest), Font::LARGE.text_width(&share) / 2.0);
+    let (x, y) = (keep_inside(column.center_x(), 2.0 * half, 0.0..=width), column.y - LABEL_OFFSET);
+    let color = if heat.is_orange { pen.theme.off } else { pen.theme.ink };
+    pen.text_centered((x, y), Font::LARGE, color, &share);
+    let room = Font::STRONG_KEY.columns_in(x.max(width - x) - half - GAP);
+    let hot_key = load.busiest_key.as_ref().filter(|_| heat.is_orange && load.has_hot_key());
+    match hot_key.and_then(|key| key_labels::label(report, key, room)) {
+        Some(name) if x > width / 2.0 => pen.text_right((x - half - GAP, y), Font::STRONG_KEY, color, &name),
+        Some(name) => pen.text_left((x + half + GAP, y), Font::STRONG_KEY, color, &name),
+        None => {}
     }
 }

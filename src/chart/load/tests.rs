@@ -40,32 +40,35 @@ fn hot_segment(report: &Report, look: &Look) -> Rect {
 }
 
 #[test]
-fn the_hot_key_is_named_once_at_any_bar_width_and_the_axis_is_in_percent() {
+fn the_hot_key_is_named_once_with_its_share_at_any_count() {
     for (count, width) in [3, 6, 48, 200, 1_000].into_iter().flat_map(|count| [(count, 358.0), (count, 912.0)]) {
         let report = tenants(&format!("a={count}"));
         let texts = texts(&report, &look(&report, width, 300.0));
-        assert_eq!(texts.iter().filter(|text| *text == "tenant-1").count(), 1, "{count}: {texts:?}");
-        assert!(texts.contains(&"0%".into()) && !texts.iter().any(|text| text.contains("Inside")), "{texts:?}");
+        assert_eq!(texts.iter().filter(|text| *text == "tenant-1 61%").count(), 1, "{count}: {texts:?}");
     }
 }
 
 #[test]
-fn the_selected_partition_opens_and_the_bars_stay_in_place() {
-    let report = tenants("a=48");
-    let (load, plain) = (&report.load.a, look(&report, 912.0, 400.0));
-    let light = report.keys.rows.iter().rfind(|key| key.a != load.busiest).expect("a key");
-    let partition = light.a.expect("a partition");
-    let pinned_key = Look { pin: Some(Pick::Key { id: light.id }), ..plain.clone() };
-    let focused = Look { focus: Some(Pick::Partition { topic: "a", partition: 7, last: 7 }), ..pinned_key.clone() };
-    for (look, partition) in [(&plain, load.busiest.expect("a load")), (&pinned_key, partition), (&focused, 7)] {
-        let (texts, row) = (texts(&report, look), &load.rows[partition as usize]);
-        assert!(texts.contains(&format!("Inside partition {partition}")), "{texts:?}");
-        let summary = format!("{} keys {} records", row.keys, row.weight);
-        assert!(texts.iter().any(|text| text.replace(',', "") == summary), "{summary}: {texts:?}");
-        assert_eq!(hot_segment(&report, look), hot_segment(&report, &plain));
+fn a_selected_partition_or_key_gets_a_row_and_the_bars_stay_in_place() {
+    for count in [12, 48] {
+        let report = tenants(&format!("a={count}"));
+        let (load, plain) = (&report.load.a, look(&report, 912.0, 400.0));
+        let light = report.keys.rows.iter().rfind(|key| key.a != load.busiest).expect("a key");
+        let pinned = Look { pin: Some(Pick::Key { id: light.id }), ..plain.clone() };
+        let focused = Look { focus: Some(Pick::Partition { topic: "a", partition: 7, last: 7 }), ..plain.clone() };
+        let numbers = format!("{} keys {} records", load.rows[7].keys, load.rows[7].weight);
+        for (look, expected) in [(&pinned, light.key.as_ref().expect("a name")), (&focused, &numbers)] {
+            let texts = texts(&report, look);
+            assert!(texts.iter().any(|text| text.replace(',', "") == *expected), "{expected}: {texts:?}");
+            assert_eq!(hot_segment(&report, look), hot_segment(&report, &plain));
+        }
     }
-    let texts = texts(&report, &pinned_key);
-    assert!(texts.contains(light.key.as_ref().expect("a name")) && texts.contains(&"1 record".into()), "{texts:?}");
+}
+
+#[test]
+fn null_keys_in_one_partition_are_a_named_segment() {
+    let report = tenants("a=6&a.client=librdkafka-consistent&a.null=50");
+    assert!(texts(&report, &look(&report, 912.0, 300.0)).contains(&"no key".into()));
 }
 
 #[test]
@@ -85,7 +88,6 @@ fn a_pinned_key_is_described_by_its_neighbours() {
                 voice.sentence().rest.plain(),
                 format!("{key} shares partition {hot} with {others} other keys.")
             );
-            assert_eq!(voice.legend().iter().any(|entry| entry.text == "selected key"), key != "tenant-1");
         }
     }
 }
@@ -102,22 +104,11 @@ fn mapping_is_the_same_chart() {
 }
 
 #[test]
-fn a_captioned_figure_opens_no_partition() {
-    let report = tenants("a=48");
-    let look = look(&report, 624.0, 370.0);
-    let is_open = |is_captioned| {
-        let pen = compose(Drawing::Full(Chart::Load), &report, &look, &Extras { is_captioned, ..Extras::default() });
-        pen.scene.marks.iter().any(|mark| matches!(mark, Mark::Text { text, .. } if text.starts_with("Inside")))
-    };
-    assert_eq!([false, true].map(is_open), [true, false]);
-}
-
-#[test]
-fn bars_travel_to_their_new_heights() {
+fn bars_travel_to_their_new_lengths() {
     let (previous, report) = (Rc::new(tenants("a=7")), tenants("a=6"));
     let still = look(&report, 912.0, 300.0);
     let at = |gone| Look { before: Some(Before { report: Rc::clone(&previous), gone }), ..still.clone() };
-    let heights = [0.0, 0.5, 1.0].map(|gone| hot_segment(&report, &at(gone)).height);
-    assert!(heights[0] < heights[1] && heights[1] < heights[2], "{heights:?}");
+    let lengths = [0.0, 0.5, 1.0].map(|gone| hot_segment(&report, &at(gone)).width);
+    assert!(lengths[0] < lengths[1] && lengths[1] < lengths[2], "{lengths:?}");
     assert!(marks(&report, &at(1.0)) == marks(&report, &still));
 }

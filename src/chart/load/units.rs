@@ -7,7 +7,6 @@ use alloc::{
     string::{String, ToString},
 };
 
-use super::MEAN_STROKE;
 use crate::{
     chart::{
         geometry::Rect,
@@ -26,6 +25,7 @@ use crate::{
 const MARGIN_BOTTOM: f64 = 20.0;
 /// For the count of a full row.
 const MARGIN_RIGHT: f64 = 36.0;
+const MEAN_STROKE: f64 = 1.5;
 const TITLE_HEIGHT: f64 = 20.0;
 /// Lower rows share one title, and have their numbers on the left.
 const MIN_TITLED_HEIGHT: f64 = 46.0;
@@ -62,7 +62,7 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         .clamp(2.0, MAX_MARK_WIDTH / f64::from(stack));
     let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
     let mean_x = left + pitch_x * units.mean / f64::from(stack) - mark_gap / 2.0;
-    let marked_color = if report.load.a.has_hot_key() { theme.off } else { theme.ink };
+    let marked_color = if report.load.a.all_traffic().has_hot_key() { theme.off } else { theme.ink };
     let yours = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
 
     if !is_titled {

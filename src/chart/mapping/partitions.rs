@@ -47,7 +47,7 @@ struct Sizes {
 
 impl Sizes {
     fn new(pen: &Pen, report: &Report, key_columns: usize) -> Self {
-        let (labels, load) = (&pen.look.labels, report.load.a.overall());
+        let (labels, load) = (&pen.look.labels, report.load.a.all_traffic());
         let last_number = (report.settings.a.partitions - 1).to_string();
         let has_shares = !pen.is_small && report.has_partition_shares();
         let shares =
@@ -162,7 +162,7 @@ fn shown_partitions(report: &Report, states: &States, capacity: usize) -> Vec<u3
 }
 
 fn draw_box(pen: &mut Pen, sizes: &Sizes, report: &Report, states: &States, partition: u32, rect: Rect) {
-    let (theme, pick, load) = (pen.theme, Side::A.partition_pick(partition), report.load.a.overall());
+    let (theme, pick, load) = (pen.theme, Side::A.partition_pick(partition), report.load.a.all_traffic());
     let header = Rect { width: sizes.header_width, ..rect };
     pen.fill_rect(rect, theme.chrome);
     pen.fill_rect(header, if states.is_selected(&pick) { theme.line2 } else { theme.sunken });

@@ -18,7 +18,6 @@ impl super::TopicLoad {
     }
 
     /// The index of the bar that has this partition.
-    #[cfg(feature = "chart")]
     pub(crate) fn bar_index(&self, partition: u32) -> usize {
         (partition / self.partitions_per_bar()) as usize
     }
@@ -27,7 +26,7 @@ impl super::TopicLoad {
 #[cfg(feature = "chart")]
 impl crate::report::Report {
     /// The number of records that reach a partition, if the user's weights are counts: whole numbers that are not percentages.
-    pub(crate) fn counted_records(&self, load: &super::TopicLoad) -> Option<u64> {
+    pub(crate) fn counted_records(&self, load: super::Overall) -> Option<u64> {
         let partitions = load.rows.iter().map(|row| row.weight);
         let are_whole = partitions.chain(load.heaviest.iter().map(|key| key.weight)).all(|weight| weight % 1.0 == 0.0);
         let total = load.all_weight().round() as u64;
@@ -36,6 +35,11 @@ impl crate::report::Report {
         let is_counted = self.settings.is_own && !is_described && are_whole && !may_be_percentages;
         (is_counted && total > 0).then_some(total)
     }
+}
+
+/// The share of each bar's busiest partition.
+pub(super) fn peaks(bars: &[Bar], share_of: impl Fn(usize) -> f64) -> Vec<f64> {
+    bars.iter().map(|bar| (bar.first as usize..=bar.last as usize).map(&share_of).fold(0.0, f64::max)).collect()
 }
 
 /// Builds one topic's bars, in partition order.

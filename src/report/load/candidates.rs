@@ -39,7 +39,7 @@ pub struct KeyCandidate {
 impl KeyCandidate {
     /// Like [`is_hot`](Self::is_hot), with all traffic.
     pub(crate) fn has_hot_partition(&self) -> Option<bool> {
-        self.is_hot.map(|_| self.load.overall().skew() != Some(Skew::Even))
+        self.is_hot.map(|_| self.load.all_traffic().skew() != Some(Skew::Even))
     }
 }
 
@@ -94,7 +94,7 @@ fn candidate(keyed: &Scenario, table: &Table, is_key: bool, id: TopicId, budget:
 impl super::LoadReport {
     /// The id with the least skew, if that is clearly less than the present key's.
     pub(crate) fn better_candidate(&self) -> Option<&KeyCandidate> {
-        let skew = |candidate: &KeyCandidate| candidate.load.overall().max_over_mean;
+        let skew = |candidate: &KeyCandidate| candidate.load.all_traffic().max_over_mean;
         let present = skew(self.candidates.iter().find(|candidate| candidate.is_key)?);
         let better =
             self.candidates.iter().filter(|one| one.is_id && !one.is_incomplete && !one.load.traits.has_time_keys);

@@ -95,7 +95,7 @@ pub struct CountChoice {
 impl CountChoice {
     /// The skew of all traffic at that count, relative to its own, lower mean. `load` is the present one.
     #[cfg(feature = "say")]
-    pub(crate) fn skew(self, load: &super::TopicLoad) -> Skew {
+    pub(crate) fn skew(self, load: super::Overall) -> Skew {
         let keyed = Skew { ratio: Some(self.busiest_share * f64::from(self.count)), busiest: Some(self.busiest_share) };
         load.fixed_part().skew(keyed, self.count)
     }

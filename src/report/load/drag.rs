@@ -113,11 +113,13 @@ impl<'a> Reweighing<'a> {
                 bar.pieces.push(Piece { hue: (rank < HUES).then_some(rank as u8), ..*piece });
             }
         }
+        load.bar_peaks = super::bars::peaks(&load.bars, |partition| shares[partition]);
         for row in &mut load.rows {
             let share = shares[row.partition as usize];
             (row.share, row.weight) = (Some(share), share * weight(load.total));
         }
-        let (busiest, most) = (0..).zip(shares).fold((0, 0.0), |best, next| if next.1 > best.1 { next } else { best });
+        let (busiest, most) =
+            (0..).zip(shares.iter().copied()).fold((0, 0.0), |best, next| if next.1 > best.1 { next } else { best });
         let heaviest = pieces.iter().find(|piece| partition_of(piece.id) == busiest).map_or(0.0, |piece| piece.share);
         let by_chance = load.deviation_by_chance.unwrap_or(0.0);
         (load.busiest, load.busiest_share, load.max_over_mean) =
@@ -127,7 +129,7 @@ impl<'a> Reweighing<'a> {
         let hot = pieces.iter().take_while(|piece| piece.share > load.fair_share && load.skew() == Some(Skew::HotKey));
         let describe = |&Piece { id, share, .. }: &Piece| {
             let key = label(self.entries.keys.cell(id as usize, 0).unwrap_or_default());
-            HotKey { id, key, partition: partition_of(id), share }
+            HotKey { id, key, partition: partition_of(id), share, partition_share: shares[partition_of(id) as usize] }
         };
         load.hot_keys = hot.map(describe).collect();
     }

@@ -1,7 +1,8 @@
 //! Where the Load chart is shown, and what it and its legend mark as hot. Each topic has its own verdict, whichever panel is open and whatever is assumed.
 
-use super::{HOT, HotKey};
+use super::{HOT, HotKey, KeyCandidate, Overall, Piece};
 use crate::{
+    judge::balance::{Subject, is_uneven},
     report::{
         Report,
         kind::Skew,
@@ -9,6 +10,76 @@ use crate::{
     },
     scenario::TopicId,
 };
+
+/// What a part of a bar is coloured as.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Plain,
+    /// In a hot partition, none of whose keys is hot alone.
+    Hot,
+    HotKey,
+    BesideHotKey,
+    /// A bucket of the heaviest key, which is salted.
+    Bucket,
+}
+
+/// Decides the colours of one topic's bars.
+#[derive(Clone, Copy)]
+pub(crate) struct Heat<'a> {
+    pub load: Overall<'a>,
+    /// Whether the topic's own verdict is a problem. Otherwise nothing is hot.
+    pub is_orange: bool,
+    is_salted: bool,
+    has_keys: bool,
+}
+
+impl Heat<'_> {
+    fn exceeds_limit(self, share: f64) -> bool {
+        is_uneven(share / self.load.fair_share, Subject::Partitions)
+    }
+
+    /// Whether the busiest partition of the bar with this index is hot.
+    pub fn is_hot(self, index: usize) -> bool {
+        // The verdict settles a share that is at the limit but for rounding.
+        let has_busiest = self.load.busiest.is_some_and(|busiest| self.load.bar_index(busiest) == index);
+        self.is_orange
+            && (has_busiest || self.load.bar_peaks.get(index).is_some_and(|share| self.exceeds_limit(*share)))
+    }
+
+    fn is_hot_alone(self, key: &Piece) -> bool {
+        let is_headline = self.load.hot_keys.first().is_some_and(|hot| hot.id == key.id);
+        self.has_keys && (is_headline || self.exceeds_limit(key.share))
+    }
+
+    /// The tone of one of a bar's heavy keys, or else of its other keys.
+    pub fn tone(self, index: usize, key: Option<&Piece>) -> Tone {
+        if !self.is_hot(index) {
+            if self.is_salted && key.is_some_and(|key| key.hue == Some(0)) { Tone::Bucket } else { Tone::Plain }
+        } else if key.is_some_and(|key| self.is_hot_alone(key)) {
+            Tone::HotKey
+        } else if self.load.bars[index].pieces.first().is_some_and(|heaviest| self.is_hot_alone(heaviest)) {
+            Tone::BesideHotKey
+        } else {
+            Tone::Hot
+        }
+    }
+
+    /// Whether any key has this tone.
+    pub fn has(self, tone: Tone) -> bool {
+        self.load.bars.iter().enumerate().any(|(index, bar)| {
+            let others = (bar.keys as usize > bar.pieces.len()).then_some(None);
+            bar.pieces.iter().map(Some).chain(others).any(|key| self.tone(index, key) == tone)
+        })
+    }
+}
+
+impl KeyCandidate {
+    pub(crate) fn heat(&self) -> Heat<'_> {
+        let load = self.load.all_traffic();
+        let is_orange = self.has_hot_partition() == Some(true) && !load.may_be_hot_by_skipping();
+        Heat { load, is_orange, is_salted: false, has_keys: true }
+    }
+}
 
 impl Report {
     /// Whether the Mapping chart is the Load chart: there is one topic, with too many keys to name, or with only record counts.
@@ -29,24 +100,20 @@ impl Report {
     /// The hot keys of topic A, if it is a sample of records that shows the topic's load.
     pub(crate) fn sampled_hot_keys(&self) -> &[HotKey] {
         let shows_load = self.evidence.a.as_ref().is_some_and(|sample| sample.coverage.weighting.shows_load());
-        if shows_load { &self.load.a.hot_keys } else { &[] }
+        if shows_load { &self.load.topic(TopicId::A).hot_keys } else { &[] }
     }
 
-    /// Whether a topic's hot keys are coloured.
-    pub(crate) fn colors_hot_key(&self, topic: TopicId) -> bool {
-        self.is_skewed(topic) && self.load.topic(topic).has_hot_key()
-    }
-
-    /// Whether a topic's whole busiest partition is coloured: it is hot without a hot key.
-    pub(crate) fn colors_hot_partition(&self, topic: TopicId) -> bool {
-        self.is_skewed(topic) && !self.load.topic(topic).has_hot_key()
-    }
-
-    /// In the preview of a salt, the share from which the slider calls a partition hot, if one is. Every such bar is coloured.
-    pub(crate) fn exceeded_salt_limit(&self, topic: TopicId) -> Option<f64> {
+    pub(crate) fn heat(&self, topic: TopicId) -> Heat<'_> {
         let load = self.load.topic(topic);
-        let is_exceeded = load.partitions_per_bar() == 1 && load.max_over_mean >= Some(HOT);
-        self.load.salt_curve.as_ref().filter(|curve| curve.topic == topic && is_exceeded).map(|_| HOT * load.fair_share)
+        // A salt's slider calls a partition hot by its share alone.
+        let has_slider = self.load.salt_curve.as_ref().is_some_and(|curve| curve.topic == topic);
+        Heat {
+            load,
+            is_orange: self.is_skewed(topic) && !load.may_be_hot_by_skipping()
+                || has_slider && load.max_over_mean >= Some(HOT),
+            is_salted: self.settings.topic(topic).salt > 0,
+            has_keys: !self.keys.has_only_record_counts(),
+        }
     }
 
     /// The number of buckets with the lowest busiest partition, if that is hot with every number.

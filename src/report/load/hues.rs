@@ -41,7 +41,7 @@ impl Hues {
         };
         // If only hot keys are salted, the others have no suffix. So the key is first tried as it is.
         // A bucket that has the name of a heavy unsalted key therefore gets that key's colour.
-        hue_by_name(unsalted, key).or_else(|| hue_by_name(unsalted, strip_salt(key)?))
+        hue_by_name(unsalted, key).or_else(|| hue_by_name(unsalted, super::salt::split_suffix(key)?.0))
     }
 }
 
@@ -51,10 +51,4 @@ fn hue_by_name(keys: &Table, key: &[u8]) -> Option<u8> {
     let heaviest_first = keys.by_weight().iter().filter_map(|row| keys.cell(*row as usize, KEY_COLUMN));
     let rank = heaviest_first.take(HUES).position(|heavy| heavy == key)?;
     Some(rank as u8)
-}
-
-/// Removes the `-` and number that a salt appends to a key; `None` if there is no such suffix.
-fn strip_salt(bucket: &[u8]) -> Option<&[u8]> {
-    let digits = bucket.iter().rev().take_while(|byte| byte.is_ascii_digit()).count();
-    bucket[..bucket.len() - digits].strip_suffix(b"-")
 }

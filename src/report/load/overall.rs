@@ -1,10 +1,13 @@
 //! A topic's load with all its traffic: the records with a fixed partition, and those that the producer spreads.
 //!
-//! The public fields of a report cover only the former. Answers, charts and fixes use this copy.
+//! The public fields of a report cover only the former. Text, charts and fixes read [`Overall`].
 
-use alloc::{vec, vec::Vec};
+use alloc::{string::String, vec, vec::Vec};
+use core::ops::Deref;
 
-use super::{TopicLoad, choices::Skew, traffic::Traffic, verdict};
+use serde::Serialize;
+
+use super::{TopicLoad, bars, choices::Skew, traffic::Traffic, verdict};
 use crate::{
     report::{kind, weight},
     scenario::Weight,
@@ -13,6 +16,43 @@ use crate::{
 
 /// Converts shares to integer weights.
 const WHOLE: f64 = 1e12;
+
+/// The load of all traffic. Only [`TopicLoad::all_traffic`] gives one, so the released figures cannot take its place.
+#[derive(Clone, Copy)]
+pub(crate) struct Overall<'a>(&'a TopicLoad);
+
+impl<'a> Deref for Overall<'a> {
+    // A reference, so that what is borrowed from it lives as long as the report.
+    type Target = &'a TopicLoad;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+/// The figures of [`TopicLoad::overall`] that spread records change, for JSON.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct OverallSummary {
+    max_over_mean: Option<f64>,
+    busiest: Option<u32>,
+    busiest_share: Option<f64>,
+    busiest_key: Option<String>,
+    busiest_key_share: Option<f64>,
+    gini: Option<f64>,
+    deviation: Option<f64>,
+    verdict: Option<&'static str>,
+}
+
+impl OverallSummary {
+    pub(super) fn of(load: &TopicLoad) -> Self {
+        let TopicLoad { max_over_mean, busiest, busiest_share, busiest_key_share, gini, deviation, verdict, .. } =
+            *load;
+        let busiest_key = load.busiest_key.clone();
+        Self { max_over_mean, busiest, busiest_share, busiest_key, busiest_key_share, gini, deviation, verdict }
+    }
+}
 
 /// Where a sample's records with a null key are.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -50,6 +90,10 @@ impl TopicLoad {
     /// traffic. Its weights and [`heaviest`](Self::heaviest) keys are unchanged.
     pub fn overall(&self) -> &Self {
         self.with_spread.as_deref().unwrap_or(self)
+    }
+
+    pub(crate) fn all_traffic(&self) -> Overall<'_> {
+        Overall(self.overall())
     }
 
     /// The weight of all records that reach a partition.
@@ -104,6 +148,7 @@ pub(super) fn add_spread(keyed: &TopicLoad, traffic: &Traffic) -> Option<TopicLo
             partitions: shares.iter().filter(|share| **share > 0.0).count() as u32,
             fullest: largest(&shares),
         }),
+        bar_peaks: bars::peaks(&keyed.bars, |partition| shares[partition]),
         ..keyed.clone()
     };
     if verdict != kind::Skew::HotKey.id() {
@@ -111,6 +156,7 @@ pub(super) fn add_spread(keyed: &TopicLoad, traffic: &Traffic) -> Option<TopicLo
     }
     for hot in &mut load.hot_keys {
         hot.share *= part.0;
+        hot.partition_share = shares[hot.partition as usize];
     }
     for row in &mut load.rows {
         row.share = Some(shares[row.partition as usize]);
@@ -123,6 +169,7 @@ pub(super) fn add_spread(keyed: &TopicLoad, traffic: &Traffic) -> Option<TopicLo
             piece.share *= part.0;
         }
     }
+    load.overall = OverallSummary::of(&load);
     Some(load)
 }
 

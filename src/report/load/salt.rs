@@ -1,12 +1,16 @@
 //! The smallest salt that relieves a hot partition, and the keys that a salt splits.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, rc::Rc, string::String, vec::Vec};
 
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::balance::{Subject, is_uneven},
-    report::{Fix, fix::is_clearly_lower, label, routed::SaltTrial},
-    scenario::{Keyed, Scenario, Topic, TopicId, keyed::hot_rows, link},
+    report::{Fix, Report, fix::is_clearly_lower, label, routed::SaltTrial},
+    scenario::{
+        Keyed, Scenario, Table, Topic, TopicId,
+        keyed::{MAX_SALT, hot_rows},
+        link,
+    },
 };
 
 /// If no salt leaves every partition cool, this part of the possible gain is enough.
@@ -75,16 +79,54 @@ fn fewest_buckets(skews: impl Iterator<Item = (u32, f64)>, current: f64) -> Opti
     tried.into_iter().find(|(_, skew)| current - skew >= NEARLY_ALL * possible_gain)
 }
 
-/// The keys that a fix salts, if it does not salt all.
+impl Report {
+    pub(crate) fn salt_breaks_join(&self) -> bool {
+        self.settings.is_joined() && !self.is_single()
+    }
+
+    /// Removes the salts from the fixes of joined topics. Only the user knows which of them is a table.
+    pub(in crate::report) fn withhold_salts(&mut self) {
+        self.load.withholds_salt = self.salt_breaks_join() && self.panel_fixes.iter().any(Fix::is_salt);
+        if self.load.withholds_salt {
+            self.panel_fixes.retain(|fix| !fix.is_salt());
+        }
+    }
+}
+
+/// The keys that a fix salts.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct SaltedKeys {
     /// The fix's edits, which identify it.
     pub edits: Vec<[String; 2]>,
-    /// The name of each topic that it salts, and that topic's keys, heaviest first and escaped for display.
+    /// The name of each topic that it salts, and that topic's keys, heaviest first and escaped for display. Empty if it salts all.
     pub topics: Vec<(String, Vec<String>)>,
+    /// The lowest bucket whose name is one of the keys, and that name.
+    pub taken: Option<(u32, String)>,
 }
 
-/// The keys of each fix that salts only the hot ones.
+/// The rows whose key with a salt's suffix is another key, each with the lowest such bucket.
+fn taken_buckets(table: &Table, budget: &Budget) -> Resumable<Rc<Vec<(usize, u32)>>> {
+    static TAKEN: Job<(), Vec<(usize, u32)>> = Job::with_cache_size(1);
+    let find = || {
+        let keys = || (0..table.len()).filter_map(|row| Some((row, table.cell(row, 0)?)));
+        let mut lowest = BTreeMap::new();
+        for (name, bucket) in keys().filter_map(|(_, key)| split_suffix(key)) {
+            lowest.entry(name).and_modify(|known: &mut u32| *known = bucket.min(*known)).or_insert(bucket);
+        }
+        Ok(keys().filter_map(|(row, key)| Some((row, *lowest.get(key)?))).collect())
+    };
+    TAKEN.once((table.cache(), ()), budget, table.len(), find)
+}
+
+/// A bucket's key and number; `None` if no salt gives this name.
+pub(super) fn split_suffix(bucket: &[u8]) -> Option<(&[u8], u32)> {
+    let (name, digits) =
+        bucket.split_at(bucket.len() - bucket.iter().rev().take_while(|byte| byte.is_ascii_digit()).count());
+    let name = name.strip_suffix(b"-").filter(|_| !matches!(digits, [b'0', _, ..]))?;
+    Some((name, str::from_utf8(digits).ok()?.parse().ok().filter(|number| *number < MAX_SALT)?))
+}
+
+/// The keys of each fix that sets a salt.
 pub(in crate::report) fn salted_keys(
     scenario: &Scenario,
     fixes: &[Fix],
@@ -97,14 +139,22 @@ pub(in crate::report) fn salted_keys(
             continue;
         }
         let Some(after) = link::edited(scenario, &fix.edits) else { continue };
-        let mut topics = Vec::new();
-        for (_, topic) in after.topics().filter(|(id, topic)| sets_salt(*id) && topic.keyed.salts_only_hot_keys()) {
+        let (mut topics, mut taken) = (Vec::new(), Vec::new());
+        for (_, topic) in after.topics().filter(|(id, topic)| sets_salt(*id) && topic.keyed.salt > 1) {
             let table = scenario.data.unsalted(&topic.keyed, budget)?;
             table.sort(budget)?;
-            let keys = hot_rows(&table, topic.partitions).filter_map(|row| table.cell(row, 0)).map(label);
-            topics.push((topic.name.clone(), keys.collect()));
+            let hot = topic.keyed.salts_only_hot_keys().then(|| hot_rows(&table, topic.partitions).collect::<Vec<_>>());
+            let name = |row: &usize| label(table.cell(*row, 0).unwrap_or_default());
+            let buckets = taken_buckets(&table, budget)?;
+            let salted = buckets.iter().filter(|(row, _)| hot.as_ref().is_none_or(|hot| hot.contains(row)));
+            taken.extend(
+                salted
+                    .min_by_key(|(_, bucket)| bucket)
+                    .map(|(row, bucket)| (*bucket, format!("{}-{bucket}", name(row)))),
+            );
+            topics.extend(hot.map(|hot| (topic.name.clone(), hot.iter().map(name).collect())));
         }
-        all.extend((!topics.is_empty()).then(|| SaltedKeys { edits: fix.edits.clone(), topics }));
+        all.push(SaltedKeys { edits: fix.edits.clone(), topics, taken: taken.into_iter().min() });
     }
     Ok(all)
 }

@@ -5,12 +5,7 @@ use alloc::{string::ToString, vec::Vec};
 use super::SaltCurve;
 use crate::{
     cache::{Budget, Job, Resumable},
-    report::{
-        Fix, Report,
-        evidence::Weighted,
-        fix::{Metrics, Target},
-        routed::SaltTrial,
-    },
+    report::{Fix, Report, evidence::Weighted, fix::Metrics, routed::SaltTrial},
     scenario::{Keyed, Scenario, Topic, TopicId},
 };
 
@@ -18,9 +13,7 @@ impl Report {
     /// Adds the [`SaltCurve`] to the report of the scenario `after` a fix, if that is one of the salts which `before` offers.
     pub(crate) fn add_salt_curve(&mut self, after: &Scenario, before: &Self) {
         self.load.salt_curve = before.salt_leading_to(self).and_then(|index| {
-            let fix = &before.panel_fixes[index];
-            // The load of a table that is copied to every bucket is unknown.
-            let topic = if self.has_salted_join() && fix.target() == Target::Load { TopicId::A } else { fix.topic()? };
+            let topic = before.panel_fixes[index].topic()?;
             let busiest = Budget::unlimited(|budget| busiest_by_buckets(after, topic, budget));
             // Plan can recommend more buckets than are tried here.
             (busiest.len() >= self.settings.topic(topic).salt as usize).then_some(SaltCurve { topic, busiest })

@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    HeavyKey, HotKey, NoKey, PartitionRow, TopicLoad, bars,
+    HeavyKey, HotKey, NoKey, OverallSummary, PartitionRow, TopicLoad, bars,
     expected::{self, Expected},
     overall,
     traffic::Traffic,
@@ -90,13 +90,16 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
             partition: null_keys.partition,
         },
         keys: key_count,
+        bar_peaks: bars::peaks(&bars, |at| share(load.partitions[at].weight, fixed_weight).unwrap_or(0.0)),
+        overall: OverallSummary::default(),
         bars,
         // This field alone stays in thousandths.
         total: fixed_weight,
         with_spread: None,
         seen_null_keys: None,
     };
-    TopicLoad { with_spread: overall::add_spread(&keyed, traffic).map(Box::new), ..keyed }
+    let with_spread = overall::add_spread(&keyed, traffic).map(Box::new);
+    TopicLoad { overall: OverallSummary::of(with_spread.as_deref().unwrap_or(&keyed)), with_spread, ..keyed }
 }
 
 /// `busiest_key` is the heaviest key of the busiest partition.
@@ -129,8 +132,10 @@ fn hot_keys(traffic: &Traffic) -> Vec<HotKey> {
     let keys =
         traffic.heaviest_first().take_while(|key| exceeds_mean(key.weight, total, traffic.topic.partitions.get()));
     keys.filter_map(|key| {
-        let (partition, share) = (traffic.partition(&key)?, share(key.weight, traffic.load.weight())?);
-        Some(HotKey { id: key.id, key: label(traffic.key_bytes(&key)), partition, share })
+        let (partition, share_of) = (traffic.partition(&key)?, |part| share(part, traffic.load.weight()));
+        let (share, partition_share) =
+            (share_of(key.weight)?, share_of(traffic.load.partitions[partition as usize].weight)?);
+        Some(HotKey { id: key.id, key: label(traffic.key_bytes(&key)), partition, share, partition_share })
     })
     .collect()
 }

@@ -21,7 +21,7 @@ use crate::{
     },
     partitioner::{Rule, catalog::resolve},
     report::{
-        MANY, Placements, TopicLoad,
+        MANY, Overall, Placements,
         context::Detail,
         fix::{count::resize, is_clearly_lower},
         load::{self, ChoiceRow, choices::Choice},
@@ -162,7 +162,7 @@ pub(crate) fn answer_about(report: &Report, topic: Option<TopicId>) -> LoadAnswe
     if is_sample && judged.is_some_and(|load| load.is_small_sample) {
         return LoadAnswer::SmallSample;
     }
-    match judged.and_then(TopicLoad::skew) {
+    match judged.and_then(|load| load.skew()) {
         Some(skew) => LoadAnswer::Measured(skew),
         None if load.a.spread_weight() + load.b.spread_weight() > 0.0 => LoadAnswer::Spread,
         None => LoadAnswer::NoKeys,
@@ -212,7 +212,10 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
         let salts: Vec<_> = salts.filter(|salt| choices.contains(salt)).collect();
         let is_worth_proposing = |key: &&ChoiceRow| {
             let splits_busiest_key = is_clearly_lower(id.select(key.a, key.b).busiest, load.busiest_key_share);
-            splits_busiest_key || is_even(key) || salts.iter().all(|salt| worst_skew(key) <= worst_skew(salt))
+            splits_busiest_key
+                || is_even(key)
+                || report.salt_breaks_join()
+                || salts.iter().all(|salt| worst_skew(key) <= worst_skew(salt))
         };
         let keys = best_columns(choices, load).filter(is_worth_proposing).into_iter().chain(&salts);
         fixes.extend(keys.map(|choice| rekey(scenario, choice, id, load)));
@@ -263,7 +266,7 @@ fn has_redundant_column(choice: &ChoiceRow, choices: &[ChoiceRow]) -> bool {
 }
 
 /// The other key columns with the least skew, if that is clearly less than now.
-fn best_columns<'a>(choices: &'a [ChoiceRow], load: &TopicLoad) -> Option<&'a ChoiceRow> {
+fn best_columns<'a>(choices: &'a [ChoiceRow], load: Overall) -> Option<&'a ChoiceRow> {
     let is_candidate = |choice: &&ChoiceRow| {
         let skew = worst_skew(choice);
         let is_skew_known = skew > 0.0;
@@ -277,7 +280,7 @@ fn best_columns<'a>(choices: &'a [ChoiceRow], load: &TopicLoad) -> Option<&'a Ch
 }
 
 /// The [smallest salts](load::salt::smallest) for a topic with this load.
-fn smallest_salts(scenario: &Scenario, id: TopicId, load: &TopicLoad, budget: &Budget) -> Resumable<Vec<Choice>> {
+fn smallest_salts(scenario: &Scenario, id: TopicId, load: Overall, budget: &Budget) -> Resumable<Vec<Choice>> {
     // A salt spreads the records of one key, so it cannot help if every key has a single record.
     let can_help = !load.is_unique && !load.is_small_sample && scenario.data.counted().is_none();
     let Some(skew) = load.max_over_mean.filter(|skew| can_help && is_uneven(*skew, Subject::Partitions)) else {
@@ -288,7 +291,7 @@ fn smallest_salts(scenario: &Scenario, id: TopicId, load: &TopicLoad, budget: &B
 }
 
 /// The fix that gives topics A and B this key, or that salts those of them that have it.
-fn rekey(scenario: &Scenario, best: &ChoiceRow, id: TopicId, load: &TopicLoad) -> Fix {
+fn rekey(scenario: &Scenario, best: &ChoiceRow, id: TopicId, load: Overall) -> Fix {
     let kind = if is_salted(best) { FixKind::Salt } else { FixKind::OtherKey };
     let mut fix = Fix::new(kind, Target::Load).for_topic(id);
     if is_salted(best) {
@@ -311,7 +314,7 @@ fn rekey(scenario: &Scenario, best: &ChoiceRow, id: TopicId, load: &TopicLoad) -
 fn most_even_count(
     &FixVerifier { scenario, budget, .. }: &FixVerifier,
     id: TopicId,
-    load: &TopicLoad,
+    load: Overall,
 ) -> Resumable<Option<u32>> {
     let current = scenario.pair_topic(id).partitions.get();
     let highest = (current + current.min(MAX_ADDED_PARTITIONS)).min(MAX_PARTITIONS);

@@ -95,7 +95,7 @@ fn flipped_bits(voice: &Voice) -> Option<Text> {
 }
 
 fn load(voice: &Voice) -> Option<Text> {
-    let (load, units) = (&voice.report.load.a, voice.report.load.units.as_ref());
+    let (load, units) = (voice.report.load.a.all_traffic(), voice.report.load.units.as_ref());
     let is_known = match panel::load::answer(voice.report) {
         LoadAnswer::Measured(_) => true,
         // A count of these records claims nothing about the whole topic.

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{salt, scope};
+use super::{placeholders::target_topic, salt, scope};
 use crate::{
     report::{
         Fix,
@@ -55,15 +55,13 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
     let declared = declared.map(|kind| Caveat {
         text: match kind {
             Declared::Risk(Risk::OtherTopics) => scope::left_out(voice, fix),
-            Declared::Risk(Risk::SaltJoin) if salt::copies_table(voice, fix) => {
-                voice.message_with("fix.risk.salt-copies", values)
-            }
             _ => voice.message_with(message(kind), values),
         },
         priority: WORST.iter().position(|worst| *worst == kind).unwrap_or(LOWEST_PRIORITY),
     });
     let mut effects: Vec<_> = fix.regressions().map(|kind| regression(voice, fix, kind)).collect();
-    effects.push(salt::remaining_problem(voice, fix));
+    effects.extend([salt::collision(voice, fix), salt::remaining_problem(voice, fix)]);
+    effects.extend(fix.is_salt().then(|| voice.message("fix.salt.finerKey")));
     effects.extend((fix.kind() == FixKind::Repartition).then(|| voice.message("fix.repartition.table")));
     let Fix { breaks: broken_topics, leaves: still_failing_checks, .. } = fix;
     if !broken_topics.is_empty() {
@@ -83,7 +81,7 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
 pub(super) fn benefit(voice: &Voice, fix: &Fix) -> Text {
     if fix.target() == Target::Load {
         // "The busiest partition of {topic} drops from {before} to {after}."
-        let benefit = busiest_partition(voice, fix, "fix.load", salt::loaded_topic(voice, fix));
+        let benefit = busiest_partition(voice, fix, "fix.load", target_topic(fix));
         conditional::assuming(voice, &conditional::of_numbers(voice), benefit)
     } else {
         Text::default()

@@ -30,7 +30,7 @@ pub(super) struct AnyTopic<'a> {
 }
 
 /// Every placeholder with its value for this fix. All messages of a fix get the same list, and each uses only a few entries.
-pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 19] {
+pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 17] {
     let Voice { report, words, .. } = voice;
     let other_topic = report.settings.topic(target_topic(fix).other());
     let client_id = affected_client(voice, fix);
@@ -47,8 +47,6 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 19] {
         keys = salt::keys(voice, fix),
         buckets = new_setting(fix, "salt"),
         keyList = salt::list(voice, fix),
-        events = voice.topic_name(report.settings.topic(salt::loaded_topic(voice, fix))),
-        table = voice.topic_name(report.settings.topic(salt::loaded_topic(voice, fix).other())),
         // "The join needs {n}, because {other} cannot shrink.", "Works only together with the fix for {other}."
         other = voice.shorten(topic_that_forces_count(voice, fix).unwrap_or(&other_topic.name)),
         // "This is the default of {client}", "Set the producer of {topic} to {partitioner}"

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::salt;
+use super::{placeholders::target_topic, salt};
 use crate::{
     report::{
         Fix, Report,
@@ -37,7 +37,7 @@ pub enum Promise {
 /// The metrics that the fix is for, as far as they were measured.
 pub(crate) fn promises(voice: &Voice, fix: &Fix) -> Vec<Promise> {
     let report = voice.report;
-    let (after, topic) = (fix.outcome.map(|outcome| outcome.after), salt::loaded_topic(voice, fix));
+    let (after, topic) = (fix.outcome.map(|outcome| outcome.after), target_topic(fix));
     let busiest = after.map_or_else(|| salt::skew_after(voice, fix)?.busiest, |after| after.busiest[topic.index()]);
     let partition = busiest.map(|share| Promise::BusiestPartition(topic, share));
     let leaves_out = fix.risk_kinds().any(|risk| risk == Risk::OtherTopics).then_some(Promise::LeavesOut);

@@ -7,19 +7,7 @@ use crate::{
     judge::balance::{Subject, is_uneven},
     report::{Fix, fix::Target, load::choices::Skew},
     say::{Text, Voice, key_names},
-    scenario::TopicId,
 };
-
-/// Whether a fix salts both topics of a join. One then has the events, which pick a bucket, and the other is a table that is copied.
-pub(in crate::say) fn copies_table(voice: &Voice, fix: &Fix) -> bool {
-    let is_salted = |topic: TopicId| fix.value(&[topic.id(), ".salt"].concat()).is_some();
-    fix.is_salt() && voice.report.settings.is_joined() && TopicId::PAIR.into_iter().all(is_salted)
-}
-
-/// The topic whose load a fix states. That of a copied table is unknown, so a salted join states that of the events.
-pub(in crate::say) fn loaded_topic(voice: &Voice, fix: &Fix) -> TopicId {
-    if copies_table(voice, fix) && fix.target() == Target::Load { TopicId::A } else { target_topic(fix) }
-}
 
 /// The keys of each topic; empty if the fix salts all keys or none.
 fn by_topic<'a>(voice: &Voice<'a>, fix: &Fix) -> Vec<(&'a str, Vec<&'a str>)> {
@@ -61,13 +49,35 @@ pub(super) fn skew_after(voice: &Voice, fix: &Fix) -> Option<Skew> {
     let choice = voice.report.load.overall_choices.iter().find(|choice| {
         choice.key.join("\n") == columns && buckets.parse() == Ok(choice.salt) && choice.salted == scope
     })?;
-    (fix.target() == Target::Load).then(|| loaded_topic(voice, fix).select(choice.a, choice.b))
+    (fix.target() == Target::Load).then(|| target_topic(fix).select(choice.a, choice.b))
 }
 
 /// "A partition stays hot, at 1.8× the average load"; empty if none does.
 pub(super) fn remaining_problem(voice: &Voice, fix: &Fix) -> Text {
-    let ratio =
-        skew_after(voice, fix).and_then(|skew| skew.ratio).filter(|ratio| is_uneven(*ratio, Subject::Partitions));
+    let topic = target_topic(fix);
+    let partitions = fix
+        .value(topic.id())
+        .and_then(|count| count.parse().ok())
+        .unwrap_or(voice.report.settings.topic(topic).partitions);
+    let measured = fix.outcome.filter(|_| fix.is_salt()).and_then(|outcome| outcome.after.busiest[topic.index()]);
+    let ratio = measured
+        .map(|share| share * f64::from(partitions))
+        .or_else(|| skew_after(voice, fix)?.ratio)
+        .filter(|ratio| is_uneven(*ratio, Subject::Partitions));
     let say = |ratio| voice.message_with("fix.load.remains", &values![ratio = voice.words.ratio(Some(ratio))]);
     ratio.map(say).unwrap_or_default()
+}
+
+/// That a bucket would have the name of a key; empty if none would.
+pub(super) fn collision(voice: &Voice, fix: &Fix) -> Text {
+    let salted = voice.report.load.salted_keys.iter().find(|salted| salted.edits == fix.edits);
+    let buckets = new_setting(fix, "salt").parse().unwrap_or(0);
+    let taken = salted.and_then(|salted| salted.taken.as_ref()).filter(|(bucket, _)| *bucket < buckets);
+    taken.map(|(_, key)| voice.message_with("fix.salt.taken", &values![key = Text::key(key)])).unwrap_or_default()
+}
+
+/// The note that replaces a salt under a join. The page has it beside its button.
+pub(in crate::say) fn withheld(voice: &Voice) -> Option<String> {
+    let note = || ["fix.noSalt", "fix.noSalt.why", "fix.salt.finerKey"].map(|id| voice.plain_message(id)).join(" ");
+    (voice.report.load.withholds_salt && !voice.is_in_page).then(note)
 }

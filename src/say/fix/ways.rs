@@ -9,7 +9,7 @@ use super::{
     SaidFix,
     placeholders::target_topic,
     promise::{Promise, promises},
-    salt, scope,
+    scope,
 };
 use crate::{
     report::{
@@ -105,7 +105,7 @@ pub(crate) fn all(voice: &Voice) -> Vec<Way> {
 
 fn result(voice: &Voice, fix: &Fix) -> String {
     let share = |id, share: f64| {
-        let topic = voice.topic_name(voice.report.settings.topic(salt::loaded_topic(voice, fix)));
+        let topic = voice.topic_name(voice.report.settings.topic(target_topic(fix)));
         voice.message_with(id, &values![share = voice.percent(share), topic = topic])
     };
     let count = |id, n: u32| voice.plural_message(id, &values![n = n], n);

@@ -10,7 +10,12 @@ use alloc::{
 
 use super::{PanelText, partial_sample};
 use crate::{
-    report::{Report, TopicLoad, kind::Skew, load::HOT, reservation::Reservation},
+    report::{
+        Overall, Report,
+        kind::Skew,
+        load::{HOT, KeyCandidate, hot::Tone},
+        reservation::Reservation,
+    },
     say::{
         LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice,
         chart::{self, ChartKind},
@@ -95,7 +100,7 @@ fn advice(voice: &Voice) -> Option<String> {
     // `choices` has the skew that other key columns and salts would give. For a large input, a quick first report leaves it empty. There
     // is no advice until the full report, which may still find a fix.
     let has_tried_other_keys = !load.choices.is_empty();
-    if !has_tried_other_keys {
+    if !has_tried_other_keys || load.withholds_salt {
         return None;
     }
     // There is a hotter topic only if some record has a fixed partition, so `busiest` is not `None`.
@@ -111,69 +116,31 @@ fn advice(voice: &Voice) -> Option<String> {
 }
 
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    let topics = voice.pair();
-    let hot_candidates = || {
-        let hot = voice.report.load.candidates.iter().filter(|candidate| candidate.has_hot_partition() == Some(true));
-        hot.map(|candidate| candidate.load.overall())
+    let (report, topics) = (voice.report, voice.pair());
+    let has_cards = !report.load.candidates.is_empty();
+    let heats = || {
+        topics.iter().map(|topic| report.heat(topic.id)).chain(report.load.candidates.iter().map(KeyCandidate::heat))
     };
-    let has_hot_key = topics.iter().any(|topic| voice.report.colors_hot_key(topic.id))
-        || hot_candidates().any(TopicLoad::has_hot_key);
-    let has_hot_partition = topics.iter().any(|topic| voice.report.colors_hot_partition(topic.id))
-        || topics.iter().any(|topic| voice.report.exceeded_salt_limit(topic.id).is_some())
-        || hot_candidates().any(|load| !load.has_hot_key());
-    let has_salt = topics.iter().any(|topic| topic.settings.salt > 0);
-    let has_generated_keys = !voice.report.settings.workload.is_empty();
+    let [has_neighbours, has_buckets] =
+        [Tone::BesideHotKey, Tone::Bucket].map(|tone| heats().any(|heat| heat.has(tone)));
+    let has_hot_partition = heats().any(|heat| heat.is_orange);
+    let pale = match (has_neighbours, has_buckets) {
+        (true, true) => "legend.besideHot.salted",
+        (true, false) => "legend.besideHot",
+        _ if has_hot_partition => "legend.salted.other",
+        _ => "legend.salted",
+    };
     let has_spread_records =
         voice.topics().any(|topic| topic.load.spread_weight() > 0.0 && topic.load.seen_null_keys.is_none());
-    let has_seen_null_keys = topics.iter().any(|topic| topic.load.seen_null_keys.is_some());
-    let has_bars = voice.report.load.candidates.is_empty();
-    let has_many_keys = !voice.report.mapping.has_few_keys;
-    let has_pinned_key = has_bars && has_many_keys && is_pin_inked(voice.report);
-    let has_stripes =
-        has_bars && !has_many_keys && topics.iter().any(|topic| merges_keys(topic.load, voice.report.load.peak()));
-    let has_other_keys = has_bars && has_many_keys && (has_hot_key || has_pinned_key || has_salt);
-    let groups_partitions = topics.iter().any(|topic| topic.load.partitions_per_bar() > 1);
-    let rest = if has_salt { "legend.rest.salted" } else { "legend.rest" };
-    let buckets = if has_hot_key || has_hot_partition { "legend.salted.other" } else { "legend.salted" };
     Legend::new(voice)
-        .entry_if(has_hot_key, Swatch::HotBar, "legend.hot")
         .entry_if(has_hot_partition, Swatch::HotBar, "legend.hotPartition")
-        .entry_if(topics.iter().any(|topic| has_pale_bucket(voice.report, *topic)), Swatch::MismatchedCell, buckets)
-        .entry_if(has_pinned_key, Swatch::SquareA, "legend.pinned")
-        .entry_if(has_other_keys, Swatch::FaintSquareA, rest)
-        .entry(Swatch::DottedLine, "legend.fair") // The mean load.
-        .entry_if(has_stripes, Swatch::StripedBar, rest) // All but the heaviest keys.
-        .entry_if(has_bars && has_generated_keys, Swatch::Tick, "legend.expected") // The load that the generator gives on average.
-        .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn") // Records placed at random or round-robin.
-        .entry_if(has_seen_null_keys, Swatch::DottedBar, "legend.seen")
-        .entry_if(groups_partitions, Swatch::None, "legend.groupedBars")
+        .entry_if(has_neighbours || has_buckets, Swatch::MismatchedCell, pale)
+        .entry_if(has_cards, Swatch::DottedLine, "legend.fair")
+        .entry_if(!has_cards && !report.settings.workload.is_empty(), Swatch::Tick, "legend.expected")
+        .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn")
+        .entry_if(topics.iter().any(|topic| topic.load.seen_null_keys.is_some()), Swatch::DottedBar, "legend.seen")
+        .entry_if(topics.iter().any(|topic| topic.load.partitions_per_bar() > 1), Swatch::None, "legend.groupedBars")
         .finish()
-}
-
-/// Whether the heaviest key is salted, and has a bucket that is not coloured as hot.
-fn has_pale_bucket(report: &Report, Topic { id, settings, load }: Topic) -> bool {
-    let hot_partition = load.busiest.filter(|_| report.colors_hot_partition(id));
-    let bars = load.bars.iter().filter(|bar| !hot_partition.is_some_and(|hot| (bar.first..=bar.last).contains(&hot)));
-    let mut buckets = bars.flat_map(|bar| &bar.pieces).filter(|piece| settings.salt > 0 && piece.hue == Some(0));
-    buckets.any(|bucket| report.colored_keys(id).iter().all(|hot| hot.id != bucket.id))
-}
-
-/// Whether a key is pinned that has a bar, and is not coloured as hot.
-fn is_pin_inked(report: &Report) -> bool {
-    let Some(row) = report.keys.rows.iter().find(|row| Some(row.id) == report.settings.pin) else { return false };
-    TopicId::PAIR.into_iter().any(|topic| {
-        let is_hot = report.colored_keys(topic).iter().any(|hot| hot.id == row.id);
-        topic.select(row.a, row.b).is_some() && !is_hot
-    })
-}
-
-/// Whether a bar has keys without a segment of their own: there are too many, or they are too light to draw beside the `peak`.
-fn merges_keys(load: &TopicLoad, peak: f64) -> bool {
-    /// About three pixels of the tallest bar.
-    const MIN_SEGMENT: f64 = 0.015;
-    load.bars.iter().any(|bar| {
-        bar.keys as usize > bar.pieces.len() || bar.pieces.iter().any(|piece| piece.share < peak * MIN_SEGMENT)
-    })
 }
 
 /// The statistics under the chart, each with one value per topic.
@@ -193,7 +160,7 @@ fn measures(voice: &Voice) -> Vec<SaidMeasure> {
             .plain()
     };
     let measures = [
-        Some(measure("verdict", "load.verdict", &|topic| skew_label(voice, topic.load))),
+        Some(measure("verdict", "load.verdict", &|topic| skew_label(voice, topic.load.skew()))),
         Some(measure("ratio", "load.ratio", &|topic| words.ratio(topic.load.max_over_mean))),
         Some(measure("busiest", "load.busiest", &|topic| busiest_partition(voice, topic.load))),
         Some(measure("idle", "load.idle", &empty_partitions)),
@@ -207,8 +174,8 @@ fn measures(voice: &Voice) -> Vec<SaidMeasure> {
     measures.into_iter().flatten().collect()
 }
 
-fn skew_label(voice: &Voice, load: &TopicLoad) -> String {
-    voice.plain_message(match load.skew() {
+fn skew_label(voice: &Voice, skew: Option<Skew>) -> String {
+    voice.plain_message(match skew {
         None => "load.nothing",
         Some(Skew::Even) => "loadVerdict.even",
         Some(Skew::TooFewKeys) => "loadVerdict.too-few-keys",
@@ -218,7 +185,7 @@ fn skew_label(voice: &Voice, load: &TopicLoad) -> String {
 }
 
 /// The busiest partition's share and number, such as "40% on 3".
-fn busiest_partition(voice: &Voice, load: &TopicLoad) -> String {
+fn busiest_partition(voice: &Voice, load: Overall) -> String {
     let Some(partition) = load.busiest else { return voice.plain_message("load.nothing") };
     // The partition number is passed as text, so that it gets no thousands separators.
     voice
@@ -231,9 +198,7 @@ fn busiest_partition(voice: &Voice, load: &TopicLoad) -> String {
 
 /// The headline of a fix's preview: how the fix changes the busiest partition's share and its ratio to the mean, in the more skewed topic.
 fn preview(preview: &Preview) -> Option<Sentence> {
-    let hotter = preview.voice.report.load.hotter_topic()?;
-    // The load of the table, which is copied to every bucket, is unknown.
-    let topic = if preview.after.has_salted_join() { TopicId::A } else { hotter };
+    let topic = preview.voice.report.load.hotter_topic()?;
     let share = preview.measure(Unit::Share, |report| report.load.topic(topic).busiest_share);
     let ratio = preview.measure(Unit::Ratio, |report| report.load.topic(topic).max_over_mean);
     share.after?;

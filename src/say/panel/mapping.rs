@@ -138,7 +138,7 @@ fn single_topic(voice: &Voice) -> Sentence {
         headline::describe_key(voice, only_key)
     } else if used_partitions == topic.partitions {
         voice.plural_message("single.keys.all", &values, topic.partitions)
-    } else if let (1, 2.., Some(partition)) = (used_partitions, load.a.keys, load.a.busiest) {
+    } else if let (1, 2.., Some(partition)) = (used_partitions, load.a.keys, load.a.all_traffic().busiest) {
         let values = values![n = load.a.keys, partition = partition.to_string()];
         voice.plural_message("single.keys.one", &values, load.a.keys)
     } else {

@@ -80,7 +80,8 @@ fn it_follows_the_typed_key_then_the_selected_one_then_the_problem() {
     assert_eq!(line("v1:", "alice", Some(1)), "alice murmur2 1951417749 A mod 6 = 3 B mod 8 = 5");
     assert!(line("v1:", "", Some(1)).starts_with("BBRI"));
     assert!(line("v1:rows=carol,9;alice", "", None).starts_with("alice"));
-    assert!(line("v1:topics=1&panel=load&rows=bob,5;carol,4;erin,3", "", None).starts_with("carol"));
+    // The headline's key, although two lighter ones share the busiest partition.
+    assert!(line("v1:topics=1&panel=load&rows=bob,5;carol,4;erin,3", "", None).starts_with("bob"));
     assert_eq!(line("v1:origin=own&rows=", "", None), "");
     assert_eq!(["v1:panel=load", "v1:panel=consumers"].map(|text| evaluate(text, "", None).0.has_why()), [true, false]);
 }

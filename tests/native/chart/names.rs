@@ -56,8 +56,8 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
                 is_alone && has_cells && width >= length && height >= 13.0
             }
             Chart::LoadA => {
-                let [.., width, height] = hits.bounds(&Pick::Key { id: row.id })?;
-                (width >= length && height >= 36.0) || (height >= length && width >= 14.0)
+                let [.., width, _] = hits.bounds(&Pick::Key { id: row.id })?;
+                width >= length
             }
             _ => {
                 let [.., height] = hits.bounds(&Pick::Partition { topic: "a", partition: row.a?, last: row.a? })?;
@@ -98,6 +98,13 @@ proptest! {
             let is_hot = heaviest > 1 && keys.len() > 1 && a.min(b) > 2 && report.load.a.verdict == Some("hot-key");
             let is_named = labels.iter().any(|label| could_be(label, &keys[0]));
             prop_assert!(is_named || !is_hot || chart == Chart::Matrix, "the hot key in {chart:?}: {labels:?}");
+        }
+        let pins = [None, Some(Pick::Key { id: keys.len() as u32 - 1 }), Some(Pick::Partition { topic: "a", partition: a - 1, last: a - 1 })];
+        for (pin, chart) in pins.into_iter().flat_map(|pin| [(pin, Chart::Load), (pin, Chart::LoadA)]) {
+            let texts = texts(chart, &report, &Look { pin, ..look.clone() });
+            for (index, (text, area)) in texts.iter().enumerate() {
+                prop_assert_eq!(texts[..index].iter().find(|(_, other)| overlap(area, other)), None, "{} with {:?}", text, pin);
+            }
         }
         for chart in [Chart::Matrix, Chart::Load, Chart::Consumers] {
             let drawn = record(chart, &report, &look).0.into_iter();

@@ -73,7 +73,7 @@ fn for_each_case(key_counts: &[u32], test: impl Fn(&Report, &Look, &str)) {
 }
 
 /// The rectangles of one colour.
-fn rects(drawn: &[Drawn], color: [u8; 3]) -> impl Iterator<Item = [f64; 4]> {
+pub fn rects(drawn: &[Drawn], color: [u8; 3]) -> impl Iterator<Item = [f64; 4]> {
     drawn.windows(2).filter_map(move |pair| match pair {
         [Drawn::Shape(area), Drawn::Fill(fill)] if *fill == color => Some(*area),
         _ => None,
@@ -83,6 +83,11 @@ fn rects(drawn: &[Drawn], color: [u8; 3]) -> impl Iterator<Item = [f64; 4]> {
 fn picks(hits: &Hits) -> Vec<Pick> {
     let next = |pick: &Pick| hits.step(Some(pick), Step::Next).copied().filter(|next| next != pick);
     std::iter::successors(hits.step(None, Step::First).copied(), next).collect()
+}
+
+/// A label without the share that follows a hot key.
+fn name_in(label: &str) -> &str {
+    label.split_once(' ').map_or(label, |(name, _)| name)
 }
 
 /// A key has at most one label in each topic, and two labels that are alike point at the same key.
@@ -98,13 +103,15 @@ fn assert_labels_differ(chart: Chart, report: &Report, look: &Look, case: &str) 
         let are_two_keys = matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
         assert!(picks.len() <= 2 && !are_two_keys, "{chart:?}, {case}: {label} labels {picks:?}");
         let keys = report.keys.rows.iter().filter_map(|row| row.key.as_deref());
-        let readings = keys.filter(|key| could_be(label, key)).count();
-        assert!(readings == 1, "{chart:?}, {case}: {label} could be {readings} of the listed keys");
+        let readings = keys.filter(|key| could_be(name_in(label), key)).count();
+        // Load can name a hot key that is not listed.
+        let is_unlisted = readings == 0 && report.keys.distinct as usize > LISTED;
+        assert!(readings == 1 || is_unlisted, "{chart:?}, {case}: {label} could be {readings} of the listed keys");
     }
 }
 
-/// Every key's label is on its own mark, level with it, or at the end of a line from it. Returns the number of such lines.
-fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, case: &str) -> usize {
+/// Every key's label is on its own mark, level with it, or at the end of a line from it.
+fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, case: &str) {
     /// From a label or a mark to the end of its leader, or of a key's line.
     const REACH: f64 = 16.0;
     let is_near = |[left, top, right, bottom]: [f64; 4], (x, y): (f64, f64), [dx, dy]: [f64; 2]| {
@@ -113,11 +120,14 @@ fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, 
     let (drawn, hits) = record(chart, report, look);
     let lines: Vec<_> =
         drawn.iter().filter_map(|mark| if let Drawn::Ends(ends) = mark { Some(*ends) } else { None }).collect();
-    let mut leaders = 0;
     for mark in &drawn {
         let Drawn::Text { area: area @ [left, top, right, bottom], text, is_key: true, .. } = mark else { continue };
-        let row =
-            report.keys.rows.iter().find(|row| row.key.as_deref().is_some_and(|key| could_be(text, key))).unwrap();
+        // A hot key can be named without being listed.
+        let Some(row) =
+            report.keys.rows.iter().find(|row| row.key.as_deref().is_some_and(|key| could_be(name_in(text), key)))
+        else {
+            continue;
+        };
         let center = (f64::midpoint(*left, *right), f64::midpoint(*top, *bottom));
         // A key's own region includes its label, so the label is compared with the key's partitions.
         let partitions =
@@ -144,7 +154,7 @@ fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, 
             .iter()
             .flat_map(|&[one, other]| [[one, other], [other, one]])
             .any(|[start, end]| is_near(*area, start, [REACH, 1.0]) && is_on_mark(end, 1.0));
-        // The strip of a single key has its label above the cell, and an open bar its keys below the plot.
+        // The strip of a single key has its label above the cell.
         let is_selectable_there = !is_lane && hits.at(center.0, center.1) == Some(&Pick::Key { id: row.id });
         let is_inside = is_on_mark((*left, center.1), 1.0) && is_on_mark((*right, center.1), 1.0);
         // Between the rails, a pill is on its key's line.
@@ -156,9 +166,7 @@ fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, 
             is_inside || is_joined || is_selectable_there || is_on_line,
             "{chart:?}, {case}: {text} at {area:?} is off {marks:?}"
         );
-        leaders += usize::from(is_joined && !is_inside);
     }
-    leaders
 }
 
 /// Whether a label is the key, with any text in place of each `…`.
@@ -216,29 +224,34 @@ fn assert_bars_show_the_traffic(report: &Report, look: &Look, case: &str) {
     }
 }
 
-/// Each bar of Load is as tall as its share, on one scale for both topics.
+/// Each bar of Load is as long as its share, on one scale for both topics.
 fn assert_load_shows_the_traffic(report: &Report, look: &Look, case: &str) {
     /// The gap above a segment, and rounding.
     const TOLERANCE: f64 = 2.5;
     let (drawn, hits) = record(Chart::Load, report, look);
-    let colors = [Theme::LIGHT.line2, Theme::LIGHT.rest, Theme::LIGHT.off];
+    let colors = [Theme::LIGHT.line2, Theme::LIGHT.rest, Theme::LIGHT.off, Theme::LIGHT.off_mid];
     let parts: Vec<_> = colors.iter().flat_map(|color| rects(&drawn, color.bytes())).collect();
-    let mut bars = Vec::new();
+    let has_columns = drawn.iter().any(|mark| matches!(mark, Drawn::Text { text, .. } if text.starts_with("busiest")));
+    let (axis, mut bars) = (usize::from(has_columns), Vec::new());
     for (topic, load) in
         [("a", &report.load.a), ("b", &report.load.b)].into_iter().take(report.settings.topics as usize)
     {
         for bar in load.bars.iter().filter(|bar| bar.share > 0.0) {
             let [x, y, width, height] =
                 hits.bounds(&Pick::Partition { topic, partition: bar.first, last: bar.last }).unwrap();
+            // The region of one of the busiest includes its row below the columns.
+            if has_columns && width > look.width / 4.0 {
+                continue;
+            }
             let is_inside = |[left, top, right, _]: &&[f64; 4]| {
                 (x..x + width).contains(&f64::midpoint(*left, *right)) && (y..y + height).contains(top)
             };
-            let (top, bottom) = parts
+            let (start, end) = parts
                 .iter()
                 .filter(is_inside)
-                .fold((look.height, 0.0_f64), |(top, bottom), rect| (top.min(rect[1]), bottom.max(rect[3])));
+                .fold((f64::MAX, 0.0_f64), |(start, end), rect| (start.min(rect[axis]), end.max(rect[axis + 2])));
             // Thinner bars are rounded into their neighbours' columns.
-            bars.extend((width >= 3.0).then_some((bar.share, (bottom - top).max(0.0))));
+            bars.extend((width >= 3.0).then_some((bar.share, (end - start).max(0.0))));
         }
     }
     let (peak, tallest) =
@@ -287,7 +300,7 @@ fn a_hundred_thousand_keys_are_legible_and_their_bars_show_the_traffic() {
 }
 
 #[test]
-fn several_hot_keys_are_each_joined_to_their_bar() {
+fn among_many_partitions_the_hottest_key_is_named_in_its_row() {
     let mut text = String::new();
     for rank in 1..=2_000 {
         writeln!(text, "tenant-{rank:04},{}", 1 + 100_000 / (rank + 2)).unwrap();
@@ -299,7 +312,9 @@ fn several_hot_keys_are_each_joined_to_their_bar() {
         for (width, height) in SIZES {
             let look = Look { height, ..Told("").look(Chart::Load, width) };
             check(Chart::Load, &report, &look).unwrap();
-            assert!(assert_labels_are_at_their_marks(Chart::Load, &report, &look, fields) > 0, "{fields}, {width} px");
+            assert_labels_are_at_their_marks(Chart::Load, &report, &look, fields);
+            let texts = super::texts(Chart::Load, &report, &look);
+            assert!(texts.iter().any(|(text, _)| could_be(name_in(text), "tenant-0001")), "{fields}, {width} px");
         }
     }
 }

@@ -71,25 +71,18 @@ fn busiest_share(keys: &Keys, partitions: u32, fix: &SaidFix, other_buckets: Opt
 }
 
 #[test]
-fn what_partitions_cannot_split_is_one_keys_own_share() {
+fn the_second_line_counts_the_other_hot_keys() {
     let said = say(&load(&with_tail(&[("globex", 4000), ("acme", 1000)], 500, 10), 12, ""));
-    assert!(said.sentence.rest.plain().starts_with("globex alone has 40%, and adding partitions cannot split a key."));
+    assert!(said.sentence.rest.plain().contains("× the average load, and one more key exceeds that average."));
 }
 
 #[test]
-fn the_headline_the_fix_and_its_risk_name_every_key_above_the_mean() {
+fn the_headline_names_the_heaviest_and_the_fix_every_key_above_the_mean() {
     let said = say(&load(&with_tail(&[("globex", 4000), ("acme", 1000)], 500, 10), 12, ""));
-    assert_eq!(said.sentence.lead.plain(), "Hot keys: globex and acme have 50% of the traffic.");
+    assert_eq!(said.sentence.lead.plain(), "Hot key: globex has 40% of the traffic.");
     let fix = salts(&said)[0];
     assert!(fix.title.starts_with("Salt globex and acme into"), "{}", fix.title);
     assert!(fix.risks[0].starts_with("Ordering is lost for globex and acme"), "{:?}", fix.risks);
-}
-
-#[test]
-fn hot_keys_that_are_all_keys_have_all_traffic() {
-    let keys = [("globex", 6), ("acme", 1), ("initech", 1), ("umbrella", 1), ("hooli", 1)];
-    let lead = say(&load(&with_tail(&keys, 0, 0), 12, "")).sentence.lead.plain();
-    assert!(lead.ends_with(" have 100% of the traffic."), "{lead}");
 }
 
 #[test]

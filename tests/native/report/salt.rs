@@ -49,3 +49,31 @@ fn a_hot_empty_key_is_replaced_with_null_and_not_salted() {
     let producer = producer.sentence.plain() + &producer.assumed.plain();
     assert!(producer.contains("have empty keys") && producer.contains("Send null"), "{producer}");
 }
+
+#[test]
+fn under_a_join_a_note_replaces_the_salt() {
+    for panel in ["load", "plan", "lag&rate=1000&capacity=400"] {
+        let [joined, apart] = ["keyed", "none"]
+            .map(|join| say(&format!("topics=2&b=12&rows=acme,9000;bolt,200;cask,300&panel={panel}&join={join}")));
+        let has_note = |said: &Said| said.verdict.advice.iter().any(|text| text.contains("A salt breaks this join."));
+        assert_eq!(
+            [&joined, &apart].map(|said| (has_note(said), salt(said).is_empty())),
+            [(true, true), (false, false)],
+            "{panel}"
+        );
+    }
+}
+
+#[test]
+fn a_salt_warns_of_a_taken_name_and_of_a_hot_partition_and_names_a_finer_key() {
+    let risks =
+        |fields: &str| say(fields).verdict.fixes.into_iter().find(|fix| fix.title.starts_with("Salt")).unwrap().not;
+    for panel in ["load", "plan"] {
+        for (other, is_taken) in [("acme-1", true), ("acme-01", false), ("acme-5000", false), ("bolt-1", false)] {
+            let text = risks(&format!("rows=acme,9000;bolt,200;{other},300&panel={panel}"));
+            assert!(text.contains("is already a key") == is_taken && text.contains("finer key"), "{other}: {text}");
+        }
+    }
+    assert!(risks("a=200&rows=acme,9000;bolt,200&panel=load").contains("stays hot"));
+    assert!(risks("rows=acme,9000;bolt,200&panel=plan&rate=1000&capacity=800").contains("stays hot"));
+}

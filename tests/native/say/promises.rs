@@ -182,7 +182,7 @@ fn every_preview_tells_the_verdict_after_apply() {
                 failures.push(format!("{broken:?}: {link}\n  {}. {}\n  {}", fix.title, fix.not, preview.plain()));
             }
             // The preview's slider gives a salt any number of buckets.
-            for _ in 0..if fix.title.starts_with("Salt") { 3 } else { 0 } {
+            for _ in 0..if fix.title.starts_with("Salt") { 6 } else { 0 } {
                 let buckets = (2..=64_u32).new_tree(&mut runner).unwrap().current();
                 let fix = with_buckets(fix, buckets);
                 let applied = apply(&before, &fix.set);
@@ -225,15 +225,13 @@ fn a_fix_of_two_topics_names_the_third() {
 
 #[test]
 fn a_salt_of_two_topics_names_the_topic_of_each_share() {
-    let before = open(&format!("{HOT_KEY}&topics=2&b=12&b.name=refunds&b.client=java&join=keyed&panel=load"));
+    let before = open(&format!("{HOT_KEY}&topics=2&b=12&b.name=refunds&b.client=java&join=none&panel=load"));
     let voice = Voice::new(&before, &Words::of(Lang::En));
     let verdict = voice.verdict();
     let salt = verdict.fixes.iter().find(|fix| fix.title.starts_with("Salt")).unwrap();
     let preview = voice.preview(&apply(&before, &with_buckets(salt, 2).set), &salt.id).plain();
-    assert!(preview.starts_with("With salting, the busiest partition of orders would have"), "{preview}");
-    assert!(salt.command.contains("In refunds, the table, copy each record of those keys, tombstones included"));
-    assert!(salt.not.starts_with("The busiest partition of orders drops") && salt.not.contains("outer join"));
-    assert!(preview.contains("A problem would remain in refunds. "), "{preview}");
+    assert!(preview.starts_with("With salting, the busiest partition of refunds would have"), "{preview}");
+    assert!(salt.not.starts_with("The busiest partition of refunds drops"), "{}", salt.not);
 }
 
 #[test]

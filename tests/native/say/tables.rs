@@ -110,7 +110,7 @@ fn what_is_more_than_text_is_a_piece_of_its_own() {
     let blamed = command.iter().filter(|piece| matches!(piece, Piece::Redis { blamed: true, .. }));
     assert_eq!((blamed.count(), &command[0]), (2, &Piece::Code { code: "MGET".into() }));
 
-    let set = |row| match &pieces("v1:panel=load", "load-choices", [row, 6])[..] {
+    let set = |row| match &pieces("v1:join=none&panel=load", "load-choices", [row, 6])[..] {
         [Piece::Set { set, text, title }] => (set.clone(), text.clone(), title.clone()),
         other => panic!("{other:?}"),
     };

@@ -65,8 +65,10 @@ fn no_example_and_no_second_topic_leaks() {
         let mut check = |fields: &str, keys, banned: &[&str]| {
             let text = everything(&evaluate(fields, keys), &words).to_lowercase();
             // A salt also affects joins with topics that the scenario does not have.
-            let text =
-                text.split_inclusive(['.', '"', '\n']).filter(|part| !part.contains("bucket")).collect::<String>();
+            let text = text
+                .split_inclusive(['.', '"', '\n'])
+                .filter(|part| !["bucket", "salt", "finer key", "key rinci"].iter().any(|word| part.contains(word)))
+                .collect::<String>();
             let has = |part: &&str| {
                 banned
                     .iter()

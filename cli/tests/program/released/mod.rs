@@ -90,6 +90,10 @@ fn every_json_field_keeps_its_name_and_type() {
             (args, report) = (line, serde_json::from_str(&out(&format!("{line} --json"), None)).unwrap());
             continue;
         };
+        // This preset's only fix was a salt that broke its join, so the fields of a fix are found without the join.
+        if (args, parent) == ("hot-region", "/panelFixes/*") {
+            report = serde_json::from_str(&out("hot-region join=none --json", None)).unwrap();
+        }
         for (name, kind) in fields.split(' ').map(|field| field.split_once(':').unwrap()) {
             let path: Vec<_> = parent.split('/').filter(|part| !part.is_empty()).chain([name]).collect();
             assert!(has_field(&report, &path, kind), "{args}: {parent}/{name}");

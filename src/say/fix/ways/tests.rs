@@ -61,7 +61,7 @@ fn each_way_has_its_result() {
 fn the_bar_and_the_way_agree_with_the_applied_salt_at_every_position() {
     let words = Words::of(Lang::En);
     for fields in
-        ["topics=1&panel=load", "topics=2&b=16&join=keyed&panel=load", "topics=1&panel=plan", "topics=1&panel=lag"]
+        ["topics=1&panel=load", "topics=2&b=16&join=none&panel=load", "topics=1&panel=plan", "topics=1&panel=lag"]
     {
         let fields = format!("{HOT_KEY}&{fields}");
         let (scenario, before) = open(&fields);

@@ -56,7 +56,7 @@ pub(super) fn sentence(voice: &Voice, skew: Skew, cause: Text) -> Option<Sentenc
         let values = values![
             other = name(voice, other),
             column = name(voice, present),
-            share = voice.percent(other.load.overall().busiest_share),
+            share = voice.percent(other.load.all_traffic().busiest_share),
         ];
         voice.message_with(if other.is_unique { "candidates.better.unique" } else { "candidates.better" }, &values)
     });
@@ -76,12 +76,12 @@ pub(super) fn table(table: &TableBuilder) -> Table {
     ];
     let rows = voice.report.load.candidates.iter().map(|candidate| {
         let KeyCandidate { load, distinct, is_key, .. } = candidate;
-        let load = if voice.words.is_machine_readable() { load } else { load.overall() };
+        let load = super::tables::figures(voice, load);
         let name = name(voice, candidate);
         let reserved = voice.report.reservation_about_column(candidate).filter(|_| !voice.words.is_machine_readable());
         let verdict = match (reserved, candidate.is_hot) {
             (Some(reserved), _) => reservation::label(voice, reserved).plain().to_lowercase(),
-            (None, Some(_)) => super::skew_label(voice, load),
+            (None, Some(_)) => super::skew_label(voice, load.skew()),
             (None, None) => voice.plain_message("candidates.undecided"),
         };
         let order = match load.traits.order {

@@ -8,7 +8,7 @@ use alloc::string::{String, ToString};
 use crate::{
     partitioner::{PartitionCount, Reduction, Rule, catalog::resolve, key_groups},
     report::{
-        PartitionRow, Report, TopicLoad, TopicSettings,
+        Overall, PartitionRow, Report, TopicSettings,
         evidence::Weighting,
         is_computed,
         kind::Skew,
@@ -136,7 +136,7 @@ fn commonest_key(voice: &Voice) -> Text {
 }
 
 /// Whether keys that occur once each look like the ids of records, and not like a few typed examples.
-fn has_record_ids(voice: &Voice, load: &TopicLoad) -> bool {
+fn has_record_ids(voice: &Voice, load: Overall) -> bool {
     const MIN_IN_LIST: u32 = 20;
     const MIN_IN_TABLE: u32 = 5;
     load.keys
@@ -204,7 +204,7 @@ fn inconclusive_sample(voice: &Voice, Topic { settings, load, .. }: Topic, lead_
     Sentence::new(lead, voice.message_with(rest_id, &values))
 }
 
-/// The verdict, with the share of the hot keys or else of the busiest partition.
+/// The verdict, with the share of the heaviest hot key or else of the busiest partition.
 fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text {
     let has_one_partition = settings.partitions == 1;
     // For example, "Hot key: {key} has {share} of the traffic" or "Uneven load: partition {n} has {share} of the traffic".
@@ -212,14 +212,14 @@ fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text 
         _ if has_one_partition => "say.load.onlyPartition",
         Skew::Even if voice.report.load.has_only_patterns() => "say.load.isEven.pattern",
         Skew::Even => "say.load.isEven",
-        Skew::HotKey if load.hot_keys.len() > 1 => "say.load.hotKeys",
         // A key is named as hot only if it also is among the skipped keys.
-        Skew::HotKey if load.hot_keys.len() == 1 => "say.load.hotKey",
+        Skew::HotKey if !load.hot_keys.is_empty() => "say.load.hotKey",
         Skew::HotKey | Skew::HotPartition | Skew::TooFewKeys => "say.load.uneven",
     };
-    let hot_share = load.hot_keys.iter().map(|hot| hot.share).reduce(|sum, share| sum + share);
+    let hot_share = load.hot_keys.first().map(|hot| hot.share);
     let share = hot_share.filter(|_| !has_one_partition).or(load.busiest_share);
-    let key = key_names::brief(voice, &load.hot_key_names());
+    let key =
+        load.hot_keys.first().map(|hot| key_names::among(voice, &hot.key, &load.hot_key_names())).unwrap_or_default();
     voice.message_with(
         id,
         &values![
@@ -235,21 +235,28 @@ fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text 
 fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text {
     // Some clients send all null keys to one partition.
     let null_keys_are_on_busiest = load.null_keys().partition == load.busiest;
-    if null_keys_are_on_busiest {
+    let hot_key = load.hot_keys.first().filter(|_| !load.has_constant_key());
+    if null_keys_are_on_busiest && hot_key.is_none_or(|hot| Some(hot.partition) == load.busiest) {
         return null_keys_on_busiest(voice, settings, load);
+    }
+    if let Some(hot) = hot_key {
+        let (others, ratio) =
+            (load.hot_keys.len() as u32 - 1, voice.words.ratio(Some(hot.partition_share / load.fair_share)));
+        let values = values![partition = hot.partition.to_string(), ratio = ratio, n = others];
+        return voice.plural_message(
+            if others > 0 { "say.load.hot-keys" } else { "say.load.hot-key" },
+            &values,
+            others,
+        );
     }
     let ratio = voice.words.ratio(load.max_over_mean);
     if let (Skew::HotPartition, Some(text)) = (skew, uneven_key_groups(voice, settings, &ratio)) {
         return text;
     }
-    let key_share = voice.percent(load.busiest_key_share);
-    let partition_share = voice.percent(load.busiest_share);
-    // The formatted shares are compared, so that a difference too small to display does not count.
-    let other_keys_add_load = key_share != partition_share;
     let has_spread_records = load.spread_weight() > 0.0;
     let has_unequal_kinesis_shards = !settings.shards.is_empty();
     let keys_on_busiest = busiest_row(load).map_or(0, |row| row.keys);
-    // All but one of these messages give the busiest partition's ratio to the mean. The comments quote what they add.
+    // These messages give the busiest partition's ratio to the mean. The comments quote what they add.
     let id = match skew {
         Skew::Even if voice.topics().any(|topic| topic.load.traits.order == Order::LostToSalt) => {
             "say.load.even.salted"
@@ -258,12 +265,6 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         Skew::Even if is_total_over_time(voice.report) => "say.load.even.total",
         Skew::Even => "say.load.even",
         Skew::HotKey if load.has_constant_key() => "say.load.constant",
-        // "{hotKey} alone has {hotShare}, and adding partitions cannot split a key."
-        Skew::HotKey if load.hot_keys.len() > 1 && other_keys_add_load => "say.load.hot-keys.shared",
-        Skew::HotKey if load.hot_keys.len() > 1 => "say.load.hot-keys",
-        Skew::HotKey if other_keys_add_load && has_spread_records => "say.load.hot-key.spread",
-        // The same, and in place of the ratio: "Other keys bring partition {partition} to {busiest}."
-        Skew::HotKey if other_keys_add_load => "say.load.hot-key.shared",
         // "… adding partitions cannot split a key."
         Skew::HotKey => "say.load.hot-key",
         // "… because its shards have unequal hash ranges."
@@ -271,6 +272,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         // Only the ratio, since the keys are unknown or only part of it.
         Skew::HotPartition if voice.report.keys.has_only_record_counts() || has_spread_records => "say.load.records",
         Skew::TooFewKeys if has_spread_records => "say.load.records",
+        Skew::HotPartition | Skew::TooFewKeys if keys_on_busiest > 1 && is_mostly_one_key(load) => "say.load.mostlyOne",
         // "Several keys add up to … the heaviest, {key}, has {share}."
         Skew::HotPartition => "say.load.hot-partition",
         // With no more keys than the mean, their weights are the cause.
@@ -282,21 +284,27 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         // "… some skew is normal with only {n} keys."
         Skew::TooFewKeys => "say.load.too-few-keys",
     };
-    let heaviest = load.hot_keys.first();
     let values = values![
-        hotKey = heaviest.map(|hot| key_names::among(voice, &hot.key, &load.hot_key_names())).unwrap_or_default(),
-        hotShare = voice.percent(heaviest.map(|hot| hot.share)),
         topic = voice.topic_name(settings),
         inTopic = in_topic(voice, settings),
         partition = busiest_number(load),
         ratio = ratio,
         key = voice.words.short_key(load.busiest_key.as_deref()),
-        share = key_share,
-        busiest = partition_share,
+        share = voice.percent(load.busiest_key_share),
         n = load.keys,
         m = keys_on_busiest,
     ];
     voice.plural_message(id, &values, load.keys)
+}
+
+/// Whether the busiest partition would lose most of its excess over the mean if its heaviest key were like its other keys.
+fn is_mostly_one_key(load: Overall) -> bool {
+    let (Some(key), Some(partition), Some(row)) = (load.busiest_key_share, load.busiest_share, busiest_row(load))
+    else {
+        return false;
+    };
+    let usual_key = (partition - key) / f64::from(row.keys.max(2) - 1);
+    key - usual_key > (partition - load.fair_share) / 2.0
 }
 
 /// Whether the weights are the user's counts of records, which do not show when those were sent.
@@ -320,7 +328,7 @@ fn uneven_key_groups(voice: &Voice, topic: &TopicSettings, ratio: &str) -> Optio
 }
 
 /// How much of the busiest partition's load has a null key: "Null keys account for {n} of its total weight of {m}."
-fn null_keys_on_busiest(voice: &Voice, settings: &TopicSettings, load: &TopicLoad) -> Text {
+fn null_keys_on_busiest(voice: &Voice, settings: &TopicSettings, load: Overall) -> Text {
     let Some(row) = busiest_row(load) else { return Text::default() };
     voice.message_with(
         "say.load.noKey",
@@ -360,10 +368,10 @@ fn flink_key_groups(topic: &TopicSettings) -> Option<u32> {
 }
 
 /// The busiest partition's number as text, so that it gets no thousands separators; empty if there is none.
-fn busiest_number(load: &TopicLoad) -> String {
+fn busiest_number(load: Overall) -> String {
     load.busiest.map(|partition| partition.to_string()).unwrap_or_default()
 }
 
-fn busiest_row(load: &TopicLoad) -> Option<&PartitionRow> {
+fn busiest_row(load: Overall<'_>) -> Option<&PartitionRow> {
     load.rows.iter().find(|row| Some(row.partition) == load.busiest)
 }

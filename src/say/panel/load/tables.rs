@@ -25,9 +25,15 @@ use crate::{
     scenario::TopicId,
 };
 
+/// CSV has the released figures, which omit spread records.
+pub(super) fn figures<'a>(voice: &Voice, load: &'a TopicLoad) -> &'a TopicLoad {
+    if voice.words.is_machine_readable() { load } else { load.overall() }
+}
+
 /// One row for each partition of each topic. A column that does not apply is omitted, and so is its cell in every row.
 pub(super) fn partitions(table: &TableBuilder) -> Table {
     let voice = table.voice;
+    let load_of = |topic: Topic| figures(voice, topic.id.select(&voice.report.load.a, &voice.report.load.b));
     let is_generated = !voice.report.settings.workload.is_empty();
     let shows_key_counts = !is_generated && !voice.report.keys.has_only_record_counts();
     // Spread records are those that a producer places at random or round-robin. Their column has the average, or what a sample shows.
@@ -36,7 +42,7 @@ pub(super) fn partitions(table: &TableBuilder) -> Table {
         Some(share) => table.weight(libm::round(share * load.all_weight() - row.weight).max(0.0)),
         None => Cell::number(voice.words.average(load.random_each), load.random_each),
     };
-    let has_seen_null_keys = voice.topics().any(|topic| topic.load.seen_null_keys.is_some());
+    let has_seen_null_keys = voice.topics().any(|topic| load_of(topic).seen_null_keys.is_some());
     let columns = [
         Some(table.text_column("topic", "table.topic")),
         Some(table.number_column("partition", "table.partition")),
@@ -57,13 +63,13 @@ pub(super) fn partitions(table: &TableBuilder) -> Table {
             Some(table.weight(row.weight)),
             Some(table.percent(row.share)),
             is_generated.then(|| row.expected.map_or_else(|| NOTHING.into(), average)),
-            has_spread_records.then(|| spread_in(topic.load, row)),
+            has_spread_records.then(|| spread_in(load_of(topic), row)),
         ];
         Row::new(cells.into_iter().flatten())
             .describing(Pick::Partition { topic: topic.id.id(), partition: row.partition, last: row.partition })
-            .highlight_if(Some(row.partition) == topic.load.busiest, Highlight::Busiest)
+            .highlight_if(Some(row.partition) == load_of(topic).busiest, Highlight::Busiest)
     };
-    let rows = voice.topics().flat_map(|topic| topic.load.rows.iter().map(move |row| partition_row(topic, row)));
+    let rows = voice.topics().flat_map(|topic| load_of(topic).rows.iter().map(move |row| partition_row(topic, row)));
     let unlisted_rows = voice.report.load.more;
     table.build_truncated("table.load", columns.into_iter().flatten(), rows, unlisted_rows)
 }
@@ -77,7 +83,8 @@ pub(super) fn key_options(table: &TableBuilder) -> Table {
     columns.extend([table.text_column("order", "choices.order"), table.text_column("join", "choices.join")]);
     columns.extend(has_buttons.then(|| table.text_column("use", "choices.use")));
     let report = table.voice.report;
-    let offers_salt = is_csv(table) || TopicId::PAIR.into_iter().any(|topic| report.is_skewed(topic));
+    let offers_salt =
+        is_csv(table) || !report.salt_breaks_join() && TopicId::PAIR.into_iter().any(|topic| report.is_skewed(topic));
     let is_listed = |option: &&ChoiceRow| offers_salt || option.salt == 0 || option.used_by() != UsedBy::Neither;
     let choices = if is_csv(table) { &report.load.choices } else { &report.load.overall_choices };
     let rows = choices.iter().filter(is_listed).map(|option| {
@@ -106,7 +113,10 @@ pub(super) fn ranked_options(table: &TableBuilder) -> Table {
     for option in &load.overall_choices {
         let is_current = [UsedBy::Both, topic.select(UsedBy::A, UsedBy::B)].contains(&option.used_by());
         // A salt costs the order of records, and cannot split a single one.
-        if option.salt > 0 && (!voice.report.is_skewed(topic) || load.topic(topic).is_unique) && !is_current {
+        let offers_salt = voice.report.is_skewed(topic)
+            && !load.topic(topic).is_unique
+            && (is_csv(table) || !voice.report.salt_breaks_join());
+        if option.salt > 0 && !offers_salt && !is_current {
             continue;
         }
         let OptionText { name, order, .. } = describe(voice, option);

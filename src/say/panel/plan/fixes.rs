@@ -62,11 +62,7 @@ pub(super) fn option_text(messages: &PlanMessages, option: &PlanOption) -> Optio
         consumers = consumers_phrase(messages.voice, option.consumers),
     ];
     let say = |id| messages.say_with(id, &values);
-    let instructions = match offered.filter(|fix| fix::salt::copies_table(voice, fix)) {
-        Some(fix) => Text::join([say("plan.how.salt.join"), fix::in_words(voice, fix)]),
-        None => say(instructions),
-    };
-    OptionText { title: say(title), instructions, risk: say(risk) }
+    OptionText { title: say(title), instructions: say(instructions), risk: say(risk) }
 }
 
 /// The fix that applies an option. It has a sentence of instructions in place of a command.

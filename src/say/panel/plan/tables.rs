@@ -115,7 +115,9 @@ pub(super) fn options(table: &TableBuilder) -> Table {
     ];
     let mut rows = Vec::new();
     if let Some(messages) = PlanMessages::new(table.voice) {
-        rows.extend(messages.plan.options.iter().map(|option| option_row(table, &messages, option)));
+        let offers_salt = table.voice.words.is_machine_readable() || !table.voice.report.salt_breaks_join();
+        let options = messages.plan.options.iter().filter(|option| offers_salt || !option.is_salt());
+        rows.extend(options.map(|option| option_row(table, &messages, option)));
     }
     table.build("table.plan-options", columns, rows)
 }

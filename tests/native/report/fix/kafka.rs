@@ -46,7 +46,7 @@ fn debezium_links_keep_their_numbers_and_picking_it_sets_the_format() {
 #[test]
 fn more_partitions_help_a_hot_key_down_to_its_own_share() {
     let ticks = case("b=6&workload=ticks&panel=load");
-    mentions(&ticks.headline, &["57.5%", "BBCA and BBRI have 45.8%"]);
+    mentions(&ticks.headline, &["BBCA has 28.3%", "3.45×"]);
     let fix = ticks.fix("more-partitions-a");
     assert_eq!(fix.title, "Increase both topics to 8 partitions");
     mentions(&fix.not, &["from 57.5% to 33.3%"]);
@@ -95,7 +95,7 @@ fn the_side_further_from_murmur2_and_plain_text_changes() {
 
 #[test]
 fn a_salt_does_not_move_null_keys() {
-    let nulls = case("b=6&b.client=platformatic-compatibility&b.null=50&panel=load");
+    let nulls = case("b=6&b.client=platformatic-compatibility&b.null=50&join=none&panel=load");
     let best = nulls.report.load.choices.iter().filter_map(|row| row.b.busiest).fold(1.0, f64::min);
     assert_eq!(format!("{best:.3}"), "0.600");
     mentions(&nulls.first().not, &["stays hot", "does not move null keys"]);
@@ -186,7 +186,7 @@ fn a_salted_key_keeps_its_colour() {
         hues.dedup();
         hues
     };
-    let now = case("hot-region");
+    let now = case("hot-region&join=none");
     let salted = now.with(&now.first().set);
     assert!(salted.report.settings.a.salt > 1);
     for key in ["jakarta", "bandung", "makassar"] {

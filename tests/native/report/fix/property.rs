@@ -186,7 +186,9 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
                 "{text}: {context}"
             );
             // A salt also affects joins with topics that the scenario does not have.
-            let text = text.replace("In a join, the table", "").replace("Dalam join, tabel", "");
+            let text = ["any join on", "a joined topic needs", "setiap join pada", "di-join memerlukan"]
+                .iter()
+                .fold(text.clone(), |text, words| text.replace(words, ""));
             let has_pair = ["join", "both topics", "kedua topic", "notifications"]
                 .iter()
                 .any(|word| text.to_lowercase().contains(word));

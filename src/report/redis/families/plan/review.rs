@@ -92,7 +92,11 @@ impl Key {
     fn around(&self, position: usize) -> Option<(&[u8], Vec<u8>)> {
         let parts = parts::split(&self.name);
         let holes = parts.iter().enumerate().filter_map(|(at, part)| {
-            if at == position && part.id.is_none() { Some((part.range.clone(), NAME)) } else { Some((part.id.clone()?, ID)) }
+            if at == position && part.id.is_none() {
+                Some((part.range.clone(), NAME))
+            } else {
+                Some((part.id.clone()?, ID))
+            }
         });
         Some((&self.name[parts.get(position)?.range.clone()], with_placeholders(&self.name, holes)))
     }
