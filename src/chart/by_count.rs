@@ -1,6 +1,6 @@
 //! The By-count chart: a bar for each partition count that topic B could have, showing the share that would match topic A.
 //!
-//! A key *matches* if it has the same partition in both topics. A tick across each bar marks the share expected by chance.
+//! A key *matches* if it has the same partition in both topics.
 //! If the current count exceeds the candidates, its bar is detached at the right. Lengths are in CSS pixels.
 
 use alloc::{string::ToString, vec::Vec};
@@ -32,7 +32,7 @@ const DETACHED_BAND_WIDTH: f64 = 44.0;
 const BAR_FRACTION: f64 = 0.6;
 const MAX_BAR_WIDTH: f64 = 28.0;
 const MIN_SHADE_WIDTH: f64 = 3.0;
-/// How far a tick or a ghost extends beyond its bar.
+/// How far a ghost extends beyond its bar.
 const OVERHANG: f64 = 2.0;
 const CHIP_HEIGHT: f64 = 18.0;
 const LABEL_GAP: f64 = 4.0;
@@ -46,8 +46,6 @@ struct Bar {
     count: u32,
     /// The share of the traffic or keys that has the same partition in both topics.
     share: f64,
-    /// The share that would match by chance.
-    chance: Option<f64>,
     is_current: bool,
     /// The full-height column behind the bar.
     band: Rect,
@@ -91,7 +89,7 @@ impl Plot {
                 (width - DETACHED_BAND_WIDTH, DETACHED_BAND_WIDTH)
             };
             let (is_current, band) = (row.count == report.settings.b.partitions, Rect::new(x, 0.0, band_width, height));
-            Bar { count: row.count, share: share.unwrap_or(0.0), chance: row.chance, is_current, band }
+            Bar { count: row.count, share: share.unwrap_or(0.0), is_current, band }
         });
         let bar_width = clamp(pitch * BAR_FRACTION, 1.0, MAX_BAR_WIDTH).round();
         Self { bars: bars.collect(), baseline: height - MARGIN_BOTTOM, pitch, bar_width, has_detached_bar }
@@ -130,10 +128,6 @@ fn draw_bar(pen: &mut Pen, plot: &Plot, bar: &Bar, states: &States) {
     let is_strong = bar.is_full_match() || pen.look.forced.is_some() || plot.bar_width < MIN_SHADE_WIDTH;
     let color = if is_strong { theme.on } else { theme.on_mid };
     pen.rect((band.center_x() - plot.bar_width / 2.0).round(), top, plot.bar_width, plot.baseline - top, color);
-    if let Some(chance) = bar.chance {
-        let (left, right) = plot.across(bar);
-        pen.hline(left, right, plot.y(chance) + 0.5, 1.0, theme.ink2);
-    }
     if states.is_focused(&bar.pick()) {
         pen.focus_ring(shade);
     }
@@ -171,7 +165,7 @@ fn draw_labels(pen: &mut Pen, plot: &Plot, states: &States) {
             }
             pen.text_centered(label.center(), font, if bar.is_current { theme.surface } else { color }, &count);
         }
-        let y = plot.y(bar.share.max(bar.chance.unwrap_or(0.0))) - LINE_HEIGHT / 2.0 - 1.0;
+        let y = plot.y(bar.share) - LINE_HEIGHT / 2.0 - 1.0;
         if let Some(label) = (is_notable || has_all_shares).then(|| place(y, &share)).flatten() {
             pen.text_centered(label.center(), font, if bar.is_full_match() { theme.on } else { color }, &share);
         }

@@ -23,10 +23,6 @@ impl Space {
         Self { bounds, taken: Vec::new() }
     }
 
-    pub fn taken(&self) -> &[Rect] {
-        &self.taken
-    }
-
     pub fn reserve(&mut self, rect: Rect) {
         self.taken.push(rect);
     }

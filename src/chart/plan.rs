@@ -1,10 +1,7 @@
-//! The Plan chart: the busiest consumer's and the busiest partition's share of the traffic, as lines over the candidate partition counts.
+//! The Plan chart: a bar for each candidate partition count, with the busiest consumer's share of the traffic.
 //!
-//! A band shows the range of the busiest consumer's share if the keys were replaced by random ones with the same traffic. Dashed lines
-//! mark the lowest possible share and a consumer's capacity, and vertical markers the recommended, selected and current count.
-//! Lengths are in CSS pixels.
-//!
-//! The theme's `on` colours mark what is good, `off` marks a problem, and the others are greys.
+//! If the keys keep changing, a whisker shows the range for other keys with the same traffic. Where bars would be too thin, a line and
+//! a band replace them. Lengths are in CSS pixels.
 
 use alloc::{
     format,
@@ -13,51 +10,55 @@ use alloc::{
     vec::Vec,
 };
 
-use self::names::{Names, Side};
 use super::{
     geometry::Rect,
     hit::{FIRST_KEYBOARD_ROW, Layer},
     number,
     pen::{MEAN_DASH, MISMATCH_DASH, Pen, Tooltip},
-    placement::Space,
+    placement::{LINE_HEIGHT, Space},
     plot::{Axis, Plot, Series},
-    scene::{Dash, Font},
+    scene::Font,
+    side::Side,
     state::States,
-    theme::Theme,
+    theme::{Rgb, Theme},
+    topic_labels,
 };
-use crate::report::{
-    Pick, Report,
-    plan::{PlanReport, PlanRow},
+use crate::{
+    report::{
+        Pick, Report,
+        plan::{Outcome, PlanReport, PlanRow},
+    },
+    text::labels::{fill, fill_all},
 };
 
-mod names;
-
-/// The top of the y axis, relative to the largest share. It leaves room for a name.
-const HEADROOM: f64 = 1.12;
+/// The plot's margins, across and down.
+const MARGINS: f64 = 64.0;
+/// Above the tallest bar, for its share and the reason for the shading.
+const HEADROOM: f64 = 34.0;
 /// Ticks above 100%, allowing for rounding, have no label.
 const MAX_TICK: f64 = 1.0001;
-const CONSUMER_STROKE: f64 = 2.0;
-/// With more counts, a bold line would merge into a solid area.
-const MAX_BOLD_COUNTS: usize = 150;
-const DENSE_STROKE: f64 = 0.75;
-const PARTITION_STROKE: f64 = 1.25;
-const LIMIT_STROKE: f64 = 1.5;
-const LOWEST_SHARE_DASH: Dash = MEAN_DASH;
-const CAPACITY_DASH: Dash = MISMATCH_DASH;
-/// Each count gets a dot if the counts are at least this far apart.
-const MIN_DOT_PITCH: f64 = 7.0;
-const DOT_RADIUS: f64 = 2.5;
+const MIN_BAR_PITCH: f64 = 4.0;
+const BAR_FRACTION: f64 = 0.76;
+const MAX_BAR_WIDTH: f64 = 64.0;
+const LINE_STROKE: f64 = 0.75;
+const STROKE: f64 = 1.5;
+const RING_RADIUS: f64 = 4.0;
+const SHADE_OPACITY: f64 = 0.06;
+const GAP: f64 = 4.0;
 
-/// A tooltip is this far above its point, or below it if the point is within `TOOLTIP_CLEARANCE` of the top.
-const TOOLTIP_OFFSET: f64 = 24.0;
-const TOOLTIP_CLEARANCE: f64 = 44.0;
+/// The recommended, tried or current count.
+struct Marker<'a> {
+    outcome: &'a Outcome,
+    name: &'a str,
+    color: Rgb,
+}
 
-/// How far a marker's line extends above the plot.
-const MARKER_OVERHANG: f64 = 4.0;
-const MARKER_RADIUS: f64 = 4.5;
-const MARKER_STROKE: f64 = 2.0;
-const MARKER_LABEL_Y: f64 = 10.0;
-const MARKER_LABEL_GAP: f64 = 0.5;
+struct Bars<'a> {
+    plan: &'a PlanReport,
+    plot: Plot<'a>,
+    pitch: f64,
+    markers: Vec<Marker<'a>>,
+}
 
 /// Returns `None` if the report has no plan, or the chart is too small.
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option<()> {
@@ -65,150 +66,197 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     let (theme, labels, rows) = (pen.theme, &pen.look.labels, &plan.by_count);
     // A consumer that could handle more than all of the traffic needs no line.
     let capacity = plan.capacity_share.filter(|share| *share <= 1.0);
-    let row_max = |row: &PlanRow| busiest_consumer(row).max(busiest_partition(row)).max(random_keys_high(row));
-    let max_share = report.shared_peak(|report| {
-        report.plan.iter().flat_map(|plan| &plan.by_count).map(row_max).fold(capacity.unwrap_or(0.0), f64::max)
+    let peak = report.shared_peak(|report| {
+        let tops = report.plan.iter().flat_map(|plan| plan.by_count.iter().map(|row| top(plan, row)));
+        tops.fold(capacity.unwrap_or(0.0), f64::max)
     });
     let (from, to) = (f64::from(rows.first()?.count) - 0.5, f64::from(rows.last()?.count) + 0.5);
-    let x = Axis { from, to, min_tick_step: Some(1.0), label: &|count| (count as u32).to_string() };
+    let x = Axis { from, to, min_tick_step: None, label: &|_| String::new() };
     let y = Axis {
         from: 0.0,
-        to: max_share * HEADROOM,
+        to: peak / (1.0 - HEADROOM / (pen.look.height - MARGINS)).max(0.5),
         min_tick_step: Some(0.001),
         label: &|share| if share > MAX_TICK { String::new() } else { number::percent_tenths(share, labels) },
     };
-    let plot = Plot::draw(pen, x, y, series(rows, &theme))?;
-    plot.x_title(pen, labels.partition_count());
+    let pitch = (pen.look.width - MARGINS) / rows.len() as f64;
+    let plot = Plot::draw(pen, x, y, if pitch < MIN_BAR_PITCH { line_and_band(plan, &theme) } else { Vec::new() })?;
+    let markers = [
+        (plan.has_recommendation().then_some(&plan.recommended), labels.recommended(), theme.on),
+        (plan.selected.as_ref(), labels.selected(), theme.ink),
+        (plan.current.as_ref(), labels.now(), theme.ink3),
+    ];
+    let markers =
+        markers.into_iter().filter_map(|(outcome, name, color)| Some(Marker { outcome: outcome?, name, color }));
+    let (area, markers) = (plot.area(), markers.filter(|marker| plan.row(marker.outcome.count).is_some()).collect());
+    let bars = Bars { plan, plot, pitch, markers };
 
-    let (area, lowest_possible_share) = (plot.area(), plan.floor);
-    pen.dashed_hline(
-        area.x,
-        area.right(),
-        plot.at(from, lowest_possible_share).1,
-        LIMIT_STROKE,
-        theme.ink,
-        LOWEST_SHARE_DASH,
-    );
-    if let Some(capacity) = capacity {
-        pen.dashed_hline(area.x, area.right(), plot.at(from, capacity).1, LIMIT_STROKE, theme.off, CAPACITY_DASH);
-    }
-    let pitch = area.width / rows.len() as f64;
+    let title = |topic: &str| fill_all(labels.plan_title(), &[("topic", topic)]);
+    let room = pen.look.width - Font::STRONG.words_width(&title(""));
+    let topic = topic_labels::fit(report, plan.topic().select(Side::A, Side::B), Font::STRONG, room);
+    pen.text_left((0.0, LINE_HEIGHT / 2.0 + 1.0), Font::STRONG, theme.ink, &title(&topic));
+    let mut space = Space::new(Rect::new(area.x, area.y, pen.look.width - area.x, pen.look.height - area.y));
+    bars.shade_excluded(pen, &mut space);
     for row in rows {
-        let (x, y) = plot.at(row.count.into(), busiest_consumer(row));
-        if pitch >= MIN_DOT_PITCH {
-            pen.circle((x, y), DOT_RADIUS, theme.on);
-        }
-        pen.hits.add_rect(
-            pick(row),
-            Rect::new(x - pitch / 2.0, 0.0, pitch, pen.look.height),
-            Layer::Back,
-            FIRST_KEYBOARD_ROW,
-        );
+        bars.draw_bar(pen, row, states);
     }
-    let marker_xs = draw_markers(pen, &plot, plan, to);
-    draw_line_names(pen, &plot, plan, capacity, marker_xs);
+    for (share, color, dash) in [(Some(plan.floor), theme.ink, MEAN_DASH), (capacity, theme.off, MISMATCH_DASH)] {
+        let Some((_, y)) = share.map(|share| bars.plot.at(from, share)) else { continue };
+        pen.dashed_hline(area.x, area.right(), y, STROKE, color, dash);
+        space.reserve(Rect { y, height: 1.0, ..area });
+    }
+    bars.draw_labels(pen, &mut space);
     if let Some(row) = rows.iter().rfind(|row| states.is_hovered(&pick(row))) {
-        draw_tooltip(pen, &plot, row, states);
+        let [consumer, partition] =
+            [row.total_consumer_share, row.total_partition_share].map(|share| number::percent_tenths(share, labels));
+        let (name, value) =
+            (&format!("{}: {consumer}", row.count), &format!("{} {partition}", labels.busiest_partition()));
+        let tooltip = Tooltip { name, value, color: theme.ink2, has_focus_ring: states.is_focused(&pick(row)) };
+        pen.tooltip((bars.x(row.count), area.y), tooltip);
     }
     Some(())
-}
-
-/// The busiest consumer's share of all records, including those without a key.
-fn busiest_consumer(row: &PlanRow) -> f64 {
-    row.total_consumer_share
-}
-
-/// The busiest partition's share of all records, including those without a key.
-fn busiest_partition(row: &PlanRow) -> f64 {
-    row.total_partition_share
-}
-
-/// The lower end of the band: the range of [`busiest_consumer`] with random keys.
-fn random_keys_low(row: &PlanRow) -> f64 {
-    row.other_keys.low
-}
-
-/// The upper end of that band.
-fn random_keys_high(row: &PlanRow) -> f64 {
-    row.other_keys.high
 }
 
 fn pick(row: &PlanRow) -> Pick {
     Pick::Count { count: row.count }
 }
 
-fn series(rows: &[PlanRow], theme: &Theme) -> Vec<Series> {
-    let points = |share: fn(&PlanRow) -> f64| rows.iter().map(move |row| (f64::from(row.count), share(row)));
-    let band = points(random_keys_low).rev().chain(points(random_keys_high));
-    let stroke = if rows.len() > MAX_BOLD_COUNTS { DENSE_STROKE } else { CONSUMER_STROKE };
-    vec![
-        Series::Area { points: band.collect(), color: theme.on },
-        Series::Line { points: points(busiest_partition).collect(), stroke: PARTITION_STROKE, color: theme.edge },
-        Series::Line { points: points(busiest_consumer).collect(), stroke, color: theme.on },
-    ]
+/// The share at the top of a bar or its whisker.
+fn top(plan: &PlanReport, row: &PlanRow) -> f64 {
+    row.total_consumer_share.max(if plan.stable_keys { 0.0 } else { row.other_keys.high })
 }
 
-fn draw_line_names(pen: &mut Pen, plot: &Plot, plan: &PlanReport, capacity: Option<f64>, marker_xs: Vec<f64>) {
-    let (theme, labels) = (pen.theme, &pen.look.labels);
-    let [consumer, partition, low, high] = [busiest_consumer, busiest_partition, random_keys_low, random_keys_high]
-        .map(|share| plan.by_count.iter().map(|row| plot.at(row.count.into(), share(row))).collect::<Vec<_>>());
-    let level = |share| vec![plot.at(0.0, share)];
-    let (floor, capacity) = (level(plan.floor), capacity.map(level));
-    let lines = [&consumer, &partition, &floor].into_iter().chain(&capacity);
-    let bands = lines.map(|line| [line.as_slice(); 2]).chain([[high.as_slice(), low.as_slice()]]).collect();
-    let mut names = Names { area: plot.area(), bands, marker_xs, placed: Vec::new() };
-    let bound = format!("{} {}", labels.best_possible(), number::percent_tenths(plan.floor, labels));
-    names.draw(pen, &consumer, Side::Above, theme.on, labels.busiest_consumer());
-    names.draw(pen, &floor, Side::Below, theme.ink, &bound);
-    names.draw(pen, &partition, Side::Below, theme.ink3, labels.busiest_partition());
+fn line_and_band(plan: &PlanReport, theme: &Theme) -> Vec<Series> {
+    let points = |share: fn(&PlanRow) -> f64| plan.by_count.iter().map(move |row| (f64::from(row.count), share(row)));
+    let band = points(|row| row.other_keys.low).rev().chain(points(|row| row.other_keys.high));
+    let band = (!plan.stable_keys).then(|| Series::Area { points: band.collect(), color: theme.edge });
+    band.into_iter()
+        .chain([Series::Line {
+            points: points(|row| row.total_consumer_share).collect(),
+            stroke: LINE_STROKE,
+            color: theme.on,
+        }])
+        .collect()
 }
 
-fn draw_tooltip(pen: &mut Pen, plot: &Plot, row: &PlanRow, states: &States) {
-    let (area, (x, y)) = (plot.area(), plot.at(row.count.into(), busiest_consumer(row)));
-    pen.fill_rect(Rect { x: x.round(), width: 1.0, ..area }, pen.theme.ink3);
-    let tooltip = Tooltip {
-        name: &row.count.to_string(),
-        value: &number::percent_tenths(busiest_consumer(row), &pen.look.labels),
-        color: pen.theme.on,
-        has_focus_ring: states.is_focused(&pick(row)),
-    };
-    pen.tooltip((x, if y > area.y + TOOLTIP_CLEARANCE { y - TOOLTIP_OFFSET } else { y + TOOLTIP_OFFSET }), tooltip);
-}
+impl Bars<'_> {
+    fn x(&self, count: u32) -> f64 {
+        self.plot.at(count.into(), 0.0).0
+    }
 
-/// Marks the recommended, selected and current count, if they are below `axis_end`. Earlier labels take precedence.
-/// Returns the markers' x coordinates.
-fn draw_markers(pen: &mut Pen, plot: &Plot, plan: &PlanReport, axis_end: f64) -> Vec<f64> {
-    let (theme, labels, area) = (pen.theme, &pen.look.labels, plot.area());
-    let recommended = plan.has_recommendation().then_some(&plan.recommended);
-    let (mut space, mut xs) = (Space::new(Rect::new(0.0, 0.0, pen.look.width, pen.look.height)), Vec::new());
-    for (outcome, name, color) in [
-        (recommended, labels.recommended(), theme.on),
-        (plan.selected.as_ref(), labels.selected(), theme.ink),
-        (plan.current.as_ref(), labels.now(), theme.ink2),
-    ] {
-        let Some(outcome) = outcome.filter(|outcome| f64::from(outcome.count) < axis_end) else { continue };
-        let busiest_consumer_share = outcome.share;
-        let (x, y) = plot.at(outcome.count.into(), busiest_consumer_share);
-        pen.rect(x.round() - 0.5, area.y - MARKER_OVERHANG, 1.0, area.height + MARKER_OVERHANG, color);
-        pen.ring((x, y), MARKER_RADIUS, MARKER_STROKE, color, theme.surface);
-        xs.push(x);
-        let text = format!("{name}: {}", outcome.count);
-        if let Some(label) = place_label(&mut space, x, Font::STRONG.text_width(&text)) {
-            pen.text_centered(label.center(), Font::STRONG, color, &text);
+    fn y(&self, share: f64) -> f64 {
+        self.plot.at(0.0, share).1.round()
+    }
+
+    fn marker(&self, row: &PlanRow) -> Option<&Marker<'_>> {
+        self.markers.iter().find(|marker| marker.outcome.count == row.count)
+    }
+
+    /// Shades the counts below the topic's own or a joined topic's, and says why they are out.
+    fn shade_excluded(&self, pen: &mut Pen, space: &mut Space) {
+        let (labels, area, current) =
+            (&pen.look.labels, self.plot.area(), self.plan.current.map_or(0, |now| now.count));
+        let least = self.plan.followers.iter().map(|topic| topic.partitions).fold(current, u32::max);
+        if self.plan.by_count.first().is_none_or(|row| row.count >= least) {
+            return;
+        }
+        let right = self.plot.at(f64::from(least) - 0.5, 0.0).0;
+        let corners = vec![(area.x, area.y), (right, area.y), (right, area.bottom()), (area.x, area.bottom())];
+        let text = fill(if least > current { labels.below_join() } else { labels.below_current() }, &least.to_string());
+        let place =
+            space.claim([Rect::new(area.x + GAP, area.y + GAP / 2.0, Font::LABEL.words_width(&text), LINE_HEIGHT)]);
+        // It interrupts the grid.
+        pen.fill_rect(place.unwrap_or_default(), pen.theme.surface);
+        pen.polygon(corners, pen.theme.ink, SHADE_OPACITY);
+        if let Some(place) = place {
+            pen.text_left((place.x, place.center_y()), Font::LABEL, pen.theme.ink2, &text);
         }
     }
-    xs
-}
 
-/// Centres a label on its marker, or puts it next to a placed label so that it still touches the marker.
-fn place_label(space: &mut Space, marker_x: f64, width: f64) -> Option<Rect> {
-    let at = |x: f64| space.line_at((x, MARKER_LABEL_Y), width);
-    // On the side of the placed label on which the marker is.
-    let next_to = |placed: &Rect| {
-        let distance = f64::midpoint(placed.width, width) + MARKER_LABEL_GAP;
-        at(placed.center_x() + distance.copysign(marker_x - placed.center_x()))
-    };
-    let mut places: Vec<_> = [at(marker_x)].into_iter().chain(space.taken().iter().map(next_to)).collect();
-    places.retain(|place| (place.center_x() - marker_x).abs() <= width / 2.0 + MARKER_LABEL_GAP);
-    space.claim(places)
+    fn draw_bar(&self, pen: &mut Pen, row: &PlanRow, states: &States) {
+        let (theme, marker, x, y) = (pen.theme, self.marker(row), self.x(row.count), self.y(row.total_consumer_share));
+        let (is_thin, is_hovered) = (self.pitch < MIN_BAR_PITCH, states.is_hovered(&pick(row)));
+        let width = if is_thin { 1.0 } else { (self.pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).round() };
+        let color = marker.map_or(if is_hovered { theme.edge } else { theme.line2 }, |marker| marker.color);
+        if !is_thin || marker.is_some() || is_hovered {
+            pen.rect((x - width / 2.0).round(), y, width, self.y(0.0) - y, color);
+        }
+        let [low, high] = [row.other_keys.low, row.other_keys.high].map(|share| self.y(share));
+        if !is_thin && !self.plan.stable_keys && high < low {
+            let cap = (width / 4.0).min(GAP);
+            pen.rect(x.round() - 0.5, high, 1.0, low - high, theme.edge);
+            for y in [low, high] {
+                pen.hline(x.round() - cap, x.round() + cap, y, 1.0, theme.edge);
+            }
+        }
+        // A recommendation can assume more consumers than the bars do, or an even spread.
+        if let Some(ring_y) =
+            marker.map(|marker| self.y(marker.outcome.share)).filter(|ring_y| is_thin || (ring_y - y).abs() > GAP)
+        {
+            pen.ring((x, ring_y), RING_RADIUS, STROKE, color, theme.surface);
+        }
+        let band = Rect::new(x - self.pitch / 2.0, 0.0, self.pitch, pen.look.height);
+        pen.hits.add_rect(pick(row), band, Layer::Back, FIRST_KEYBOARD_ROW);
+    }
+
+    /// Labels the marked counts, and then the others as far as there is room.
+    fn draw_labels(&self, pen: &mut Pen, space: &mut Space) {
+        let (theme, labels, rows, area) = (pen.theme, &pen.look.labels, &self.plan.by_count, self.plot.area());
+        let [count_y, name_y] = [1.0, 2.0].map(|line| area.bottom() + LINE_HEIGHT * line);
+        for row in rows {
+            let y = self.y(top(self.plan, row));
+            space.reserve(Rect::new(
+                self.x(row.count) - self.pitch * BAR_FRACTION / 2.0,
+                y,
+                self.pitch * BAR_FRACTION,
+                area.bottom() - y,
+            ));
+        }
+        // Above a whisker, a share would be read as its end.
+        let are_shares_inside = !self.plan.stable_keys
+            && self.pitch * BAR_FRACTION >= Font::STRONG.words_width("100%")
+            && area.bottom() - self.y(self.plan.floor) >= LINE_HEIGHT + GAP
+            && pen.look.forced.is_none();
+        for row in rows.iter().filter(|_| are_shares_inside) {
+            let (font, color) = self.marker(row).map_or((Font::LABEL, theme.ink), |_| (Font::STRONG, theme.surface));
+            let position = (self.x(row.count), area.bottom() - f64::midpoint(LINE_HEIGHT, GAP));
+            pen.text_centered(position, font, color, &number::percent(row.total_consumer_share, labels));
+        }
+        let mut write = |places: &[(f64, f64)], font: Font, color, text: &str| {
+            let places: Vec<_> =
+                places.iter().map(|center| space.line_at(*center, font.text_width(text) + 1.0)).collect();
+            if let Some(place) = space.claim(places) {
+                pen.text_centered(place.center(), font, color, text);
+            }
+        };
+        let widest = rows.last().map_or(0.0, |row| Font::STRONG.text_width(&row.count.to_string()));
+        let step = number::label_step(self.pitch, widest + GAP);
+        let has_all_shares = self.plan.stable_keys && self.pitch >= Font::STRONG.text_width("100%");
+        let notable = self.markers.iter().filter_map(|marker| self.plan.row(marker.outcome.count));
+        let mut labelled: Vec<_> = Vec::new();
+        for row in notable.chain(rows.iter().filter(|row| row.count.is_multiple_of(step))) {
+            if labelled.contains(&row.count) {
+                continue;
+            }
+            labelled.push(row.count);
+            let (marker, x, y) =
+                (self.marker(row), self.x(row.count), self.y(top(self.plan, row)) - LINE_HEIGHT / 2.0 - 1.0);
+            let (font, color) = marker.map_or((Font::LABEL, theme.ink3), |marker| (Font::STRONG, marker.color));
+            write(&[(x, count_y)], font, color, &row.count.to_string());
+            if !are_shares_inside && (marker.is_some() || has_all_shares) {
+                let places = [0.0, 0.5, 1.1, 2.0].map(|lines| (x, y - lines * LINE_HEIGHT));
+                write(&places, font, color, &number::percent(row.total_consumer_share, labels));
+            }
+        }
+        // From the left, so that a name can give way to the right. It has its count, since it may not be below its bar.
+        labelled.truncate(self.markers.len());
+        labelled.sort_unstable();
+        for marker in
+            labelled.iter().flat_map(|count| self.markers.iter().filter(|marker| marker.outcome.count == *count))
+        {
+            let shifts = (0..40).map(f64::from).flat_map(|steps| [steps * GAP, -steps * GAP]);
+            let places: Vec<_> = shifts.map(|shift| (self.x(marker.outcome.count) + shift, name_y)).collect();
+            write(&places, Font::STRONG, marker.color, &format!("{}: {}", marker.name, marker.outcome.count));
+        }
+        write(&[(area.right(), name_y), (area.x, name_y)], Font::LABEL, theme.ink3, labels.partition_count());
+    }
 }

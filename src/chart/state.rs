@@ -153,6 +153,12 @@ impl<'a> States<'a> {
         keys.into_iter().map(|key| MarkedKey { report, key, role: Role::Typed }).collect()
     }
 
+    /// The ids of the pinned key, the newest typed one and the why strip's. Hovering changes none, so they may decide a layout.
+    pub fn lasting_keys(&self) -> Vec<u32> {
+        let pinned = if let Some(&Pick::Key { id }) = self.pin.pick { Some(id) } else { None };
+        [pinned, self.report.typed.first().copied(), self.explained.map(|key| key.id)].into_iter().flatten().collect()
+    }
+
     /// Whether the user typed this key into an example.
     pub fn is_typed(&self, id: u32) -> bool {
         self.typed.iter().any(|key| key.id == id)

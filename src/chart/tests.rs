@@ -241,7 +241,7 @@ fn the_newest_typed_key_and_the_why_strips_are_always_named() {
             (random.below(keys.len() as u32), [[358.0, 280.0], PAGE, [1_500.0, 560.0]][random.below(3) as usize]);
         for explained in [Some(id), None] {
             case.report.typed = explained.is_none().then_some(id).into_iter().collect();
-            for chart in CHARTS {
+            for chart in [Chart::Mapping, Chart::Load] {
                 let marks = case.marks(Drawing::Full(chart), size, &Extras { explained, ..Extras::default() });
                 let names_it = |text: &&str| {
                     let (head, tail) =
@@ -266,15 +266,13 @@ fn names_use_spare_width_before_they_are_folded() {
 }
 
 #[test]
-fn the_slot_chart_counts_its_rows_and_the_matrix_marks_its_counts() {
+fn the_slot_chart_counts_its_rows() {
     let case = typed_into_example("", &["alice", "bob", "carol", "dave", "erin"].map(String::from));
     for size in [[PAGE[0], 240.0], [PHONE[0], 200.0]] {
         let marks = case.plain(Drawing::Full(Chart::Slots), size);
         let rows = case.report.redis.rows.iter().filter(|row| texts(&marks).contains(&&*row.key)).count();
         assert!(texts(&marks).contains(&&*format!("{rows} of 15 shown")), "{:?}", texts(&marks));
     }
-    assert!(texts(&case.plain(Drawing::Full(Chart::Matrix), PAGE)).contains(&"bob +2"));
-    assert!(texts(&case.plain(Drawing::Full(Chart::Matrix), PHONE)).contains(&"×3"));
 }
 
 #[test]

@@ -344,6 +344,17 @@ impl super::Report {
         self.keys.has_only_record_counts() || self.keys.rows.iter().any(|row| row.weight != 1.0)
     }
 
+    /// Whether Mapping has 21 to 40 lines whose width is their traffic.
+    pub(crate) fn has_traffic_widths(&self) -> bool {
+        let is_crowded = self.mapping.has_few_keys && !self.mapping.names_keys && !self.is_single();
+        is_crowded && self.has_weights() && self.settings.measure() == crate::scenario::Measure::Traffic
+    }
+
+    /// Whether Alignment has a mark for each key.
+    pub(crate) fn has_key_marks(&self) -> bool {
+        self.alignment.compared_keys() <= MAX_LINES && !self.keys.has_only_record_counts()
+    }
+
     /// Whether the Mapping chart of one topic gives each partition's share. Very many have shares only in groups.
     pub(crate) fn has_partition_shares(&self) -> bool {
         self.has_weights() && self.load.a.partitions_per_bar() == 1

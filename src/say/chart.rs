@@ -96,10 +96,7 @@ fn title(voice: &Voice, chart: ChartKind) -> Option<String> {
         (Some(_), Measure::Keys) => "chartTitle.change.by-count",
         (Some(_), Measure::Traffic) => "chartTitle.change.by-count.traffic",
     };
-    let title = voice.message_with(id, &values![b = voice.topic_name(&settings.b)]);
-    // The chart can be shown apart from the legend, so its title explains its marks.
-    let has_chance = voice.report.shown().alignment.by_count.iter().any(|row| row.chance.is_some());
-    Some(if has_chance { voice.message_with("chartTitle.withChance", &values![title = title]) } else { title }.plain())
+    Some(voice.message_with(id, &values![b = voice.topic_name(&settings.b)]).plain())
 }
 
 /// A chart's text alternative for screen readers.

@@ -216,6 +216,11 @@ labels! {
     busiest_and_selected = "busiestAndSelected",
     records_one = "recordsOne",
     records_many = "recordsMany",
+    only_in = "onlyIn",
+    keys_in_a = "keysInA",
+    plan_title = "planTitle",
+    below_join = "belowJoin",
+    below_current = "belowCurrent",
     read_next = "readNext",
 }
 

@@ -98,3 +98,24 @@ test('a phone opens a warning that is cut off, and a wider window keeps the lege
   };
   await expect.poll(gap).toBeGreaterThanOrEqual(0);
 });
+
+test('Plan keeps its view over a visit to another tab', async ({ page }) => {
+  await open(page, 'v1:panel=change', false);
+  for (const name of ['Load', 'Plan']) await page.getByRole('tab', { name }).click();
+  await expect(page).toHaveURL(/panel=change/);
+});
+
+test('the hint about patterns follows the focus and moves no row, and a share is a field on hover', async ({
+  page,
+}) => {
+  await open(page, `${OWN}&rows=acme,3;initech`, false);
+  const [hint, share] = [page.locator('div.offer'), page.locator('.described [data-part="share"]').first()];
+  const place = await share.boundingBox();
+  await expect(hint).toBeHidden();
+  await page.locator('.addform .add').focus();
+  await expect(hint).toBeVisible();
+  expect(await share.boundingBox()).toEqual(place);
+  await expect(share).toHaveCSS('border-top-color', 'rgba(0, 0, 0, 0)');
+  await share.hover();
+  await expect(share).not.toHaveCSS('border-top-color', 'rgba(0, 0, 0, 0)');
+});

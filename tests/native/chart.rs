@@ -19,6 +19,7 @@ use proptest::prelude::*;
 use serde_json::Value;
 
 mod names;
+mod numbers;
 mod samples;
 mod scale;
 mod slot_rows;
@@ -772,7 +773,11 @@ fn consumers_have_names_or_numbers_under_a_heading() {
     for text in ["v1:members=3", "v1:members=3&join=none", "v1:members=3&a=100"] {
         let names = |width| {
             let texts = texts(Chart::Consumers, &reported(text, None), &Told("").look(Chart::Consumers, width));
-            texts.into_iter().filter(|(_, area)| area[0] < 8.0).map(|(text, _)| text).collect::<Vec<_>>()
+            texts
+                .into_iter()
+                .filter(|(text, area)| area[0] < 8.0 && !text.contains('%'))
+                .map(|(text, _)| text)
+                .collect::<Vec<_>>()
         };
         assert_eq!(names(PAGE), ["consumer 0", "consumer 1", "consumer 2"], "{text}");
         assert_eq!(names(PHONE), ["consumer", "0", "1", "2"], "{text}");

@@ -27,12 +27,15 @@ export class Tabs {
   /** @type {Map<string, HTMLButtonElement>} */
   #tabs = new Map();
   #selected = 'mapping';
+  /** The view that the Plan tab returns to. */
+  #planView = 'plan';
   /** The panel whose tab takes the focus once it is shown. */
   #awaited = '';
 
   /** @param {import('../ui/controls.js').Edit} edit @param {HTMLElement} panel @param {AbortSignal} signal */
   constructor(edit, panel, signal) {
     this.#panel = panel;
+    const open = (/** @type {string} */ id) => edit('panel', id === 'plan' ? this.#planView : id);
     for (const id of TABS) {
       const tab = el('button', {
         type: 'button',
@@ -41,14 +44,14 @@ export class Tabs {
         'data-panel': id,
         'aria-controls': panel.id,
       });
-      tab.addEventListener('click', () => edit('panel', id), { signal });
+      tab.addEventListener('click', () => open(id), { signal });
       this.#tabs.set(id, tab);
     }
     this.#list.append(...this.#tabs.values());
     this.#tabs.get('redis')?.after(el('span', { role: 'none' }));
-    this.#list.addEventListener('keydown', (event) => this.#key(event, edit), { signal });
+    this.#list.addEventListener('keydown', (event) => this.#key(event, open), { signal });
     const build = (/** @type {Menu} */ menu) => {
-      const items = TABS.map((id) => button('item', `open-${id}`, () => (menu.close(), edit('panel', id)), signal));
+      const items = TABS.map((id) => button('item', `open-${id}`, () => (menu.close(), open(id)), signal));
       const update = (/** @type {Now} */ now) =>
         TABS.forEach((id, index) => {
           setText(items[index], now.words.text(`tabs.${id}`));
@@ -60,8 +63,8 @@ export class Tabs {
     this.element = el('div', { class: 'tabrow' }, this.#list, this.#more.element);
   }
 
-  /** @param {KeyboardEvent} event @param {import('../ui/controls.js').Edit} edit */
-  #key(event, edit) {
+  /** @param {KeyboardEvent} event @param {(tab: string) => void} open */
+  #key(event, open) {
     const ids = TABS.filter((id) => this.#tabs.get(id)?.offsetParent);
     const at = ids.indexOf(this.#selected);
     /** @type {Record<string, number>} */
@@ -69,7 +72,7 @@ export class Tabs {
     if (!(event.key in to) || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     this.#selected = ids[to[event.key] % ids.length];
-    edit('panel', this.#selected);
+    open(this.#selected);
     this.focus();
   }
 
@@ -87,6 +90,7 @@ export class Tabs {
     const { report, words } = now;
     const ids = offered(now);
     this.#selected = tabOf(report.settings.panel);
+    if (this.#selected === 'plan') this.#planView = report.settings.panel;
     setAttribute(this.#list, 'aria-label', words.text('tabs.label'));
     for (const [id, tab] of this.#tabs) {
       const isSelected = id === this.#selected;

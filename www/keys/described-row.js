@@ -12,6 +12,7 @@ import { NameCell, PlaceCells, placeTexts } from './row.js';
  * @typedef {object} Layout What all rows have in common.
  * @property {import('./places.js').Columns} columns
  * @property {boolean} hasShares
+ * @property {number} largestShare the scale of the bars; 0 if all shares are equal
  * @property {boolean} hasSliders
  * @property {boolean} isLong whether only the selected row has a slider
  * @property {boolean} isFixed whether the only row has all of the traffic
@@ -43,6 +44,7 @@ export class DescribedRow {
   #pencil = partButton('edit', sign('pencil'));
   #remove = partButton('remove', sign('cross'));
   #slider = el('input', { type: 'range', 'data-part': 'slider', min: 0, max: 100, tabindex: -1 });
+  #bar = el('span', { class: 'bar' });
   #each = el('span');
   #where = el('span', { class: 'where', 'aria-hidden': 'true' });
   #places = new PlaceCells(this.#where);
@@ -56,7 +58,7 @@ export class DescribedRow {
   constructor() {
     this.#many = el('span', { class: 'many' }, this.count, this.#each);
     const named = el('span', { class: 'named' }, this.name, this.#pencil);
-    const parts = [named, this.newName, this.share, this.#where, this.#slider, this.#many, this.#remove];
+    const parts = [named, this.newName, this.#bar, this.share, this.#where, this.#slider, this.#many, this.#remove];
     this.element = el('li', {}, ...parts, this.issue.element);
     for (const input of [this.newName, this.share, this.count]) {
       setAttribute(input, 'aria-describedby', this.issue.element.id);
@@ -100,7 +102,7 @@ export class DescribedRow {
    * @param {Described} row @param {import('../pkg/copartition.js').ListedKey | undefined} key @param {Layout} layout
    * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
    */
-  update(row, key, { columns, hasShares, hasSliders, isLong, isFixed, hasPairs, now }, bytes) {
+  update(row, key, { columns, hasShares, largestShare, hasSliders, isLong, isFixed, hasPairs, now }, bytes) {
     const { words } = now;
     if (key) this.#key.update(key, now, '', bytes);
     else patch(this.#text, [row.isPattern ? patternNode(row.name) : keyNode(row.name)]);
@@ -119,6 +121,8 @@ export class DescribedRow {
     show(this.newName, lineOf(row));
     this.showShare(row.share, row.isGiven, words);
     this.share.hidden = !hasShares;
+    this.#bar.hidden = !hasShares || largestShare === 0 || (hasSliders && !isLong);
+    this.#bar.style.setProperty('--share', String(row.share / (largestShare || 1)));
     this.share.disabled = isFixed && !row.isGiven;
     this.#slider.hidden = !hasSliders || isFixed;
     setAttribute(this.#slider, 'data-if-selected', isLong && !row.isPattern);

@@ -184,6 +184,7 @@ export class KeyList {
   #showOwnRows({ rows, isWhole }, listing, now, columns) {
     const hasSliders = now.report.settings.panel === 'load';
     const hasShares = hasSliders || listing.isWeighted || rows.some(({ isGiven }) => isGiven);
+    const shares = new Set(rows.map(({ share }) => share));
     const isFixed = isWhole && rows.length === 1;
     if (!this.#described.element.parentNode) this.#list.element.before(this.#described.element);
     const width = Math.max(this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0), MIN_CHARACTERS);
@@ -192,6 +193,7 @@ export class KeyList {
       {
         columns,
         hasShares,
+        largestShare: shares.size > 1 ? Math.max(...shares) : 0,
         hasSliders,
         isLong: rows.length > MAX_SLIDERS,
         isFixed,

@@ -22,8 +22,9 @@ export class Offer {
   constructor({ accept, type }, signal) {
     this.#button = button('offer', 'many-keys', () => accept(this.#pattern), signal);
     this.elements = [this.#button, this.#help];
-    // On a phone it is shown while the input has the focus, which Safari would give to no button.
-    this.#button.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
+    // They are shown while the form has the focus, which Safari would give to no button.
+    for (const element of this.elements)
+      element.addEventListener('mousedown', (event) => event.preventDefault(), { signal });
     const typeExample = (/** @type {Event} */ { target }) => {
       const example = /** @type {Element} */ (target).closest('button');
       if (example) type(example.value);

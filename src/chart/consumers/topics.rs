@@ -7,7 +7,7 @@ use alloc::{string::ToString, vec::Vec};
 use core::ops::RangeInclusive;
 
 use super::{
-    boxes::{PartitionBox, highlighted_keys},
+    boxes::{PartitionBox, draw_box, highlighted_keys},
     table::{HEADING_Y, MARGIN_TOP, Table},
 };
 use crate::{
@@ -45,6 +45,7 @@ struct Column<'a> {
     topic: &'a TopicAssignment,
     /// `None` for a topic other than A and B.
     side: Option<Side>,
+    is_outlined: bool,
     left: f64,
     width: f64,
     highlighted: &'a [&'a KeyRow],
@@ -66,7 +67,9 @@ pub(super) fn draw(pen: &mut Pen, table: &Table, report: &Report, states: &State
     let highlighted = &highlighted_keys(report, states);
     for (index, topic) in topics.iter().enumerate() {
         let left = table.left + step * index as f64;
-        let column = Column { table, topic, side: Side::BOTH.get(index).copied(), left, width, highlighted };
+        let is_outlined = index == 1 && report.consumers.joins_pair();
+        let column =
+            Column { table, topic, is_outlined, side: Side::BOTH.get(index).copied(), left, width, highlighted };
         column.draw_heading(pen, report, step - PADDING);
         if report.settings.is_share_group() {
             column.draw_shared(pen, states);
@@ -181,15 +184,13 @@ impl Column<'_> {
     fn draw_box(&self, pen: &mut Pen, partitions: RangeInclusive<u32>, row: usize, rect: Rect, states: &States) {
         let (first, last) = (*partitions.start(), *partitions.end());
         if let Some(side) = self.side {
-            let Rect { width, height, .. } = rect;
-            let partition_box = PartitionBox { side, partitions, row, center: rect.center(), width, height };
+            let partition_box = PartitionBox { side, partitions, row, rect };
             partition_box.draw_state(pen, self.highlighted, states);
             if first == last && self.topic.partitions <= MAX_SINGLE_PARTITIONS {
                 partition_box.make_selectable(pen);
             }
         }
-        pen.fill_rect(rect, pen.theme.ink);
-        pen.text_centered(rect.center(), Font::STRONG, pen.theme.surface, &number::range(first, last));
+        draw_box(pen, rect, &number::range(first, last), self.is_outlined);
     }
 }
 

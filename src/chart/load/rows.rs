@@ -155,14 +155,14 @@ fn draw_bar(pen: &mut Pen, row: &Row, plot: Rect, keyboard_row: Option<u32>) {
     if spread.width >= MARK_STROKE {
         pen.dashed_outline(spread, pen.theme.edge);
     }
-    let rest = colors(pen, row.rest_tone, Emphasis::None).0;
+    let rest_color = colors(pen, row.rest_tone, Emphasis::None).0;
     if row.fixed > 0.0 {
-        pen.fill_rect(Rect { width: fixed.width.max(1.0), ..fixed }, rest);
+        pen.fill_rect(Rect { width: fixed.width.max(1.0), ..fixed }, rest_color);
     }
     let mut selected = Vec::new();
     for (segment, ends) in row.stacked() {
         let (rect, color) = (span(plot, ends), colors(pen, segment.tone, segment.emphasis).0);
-        if color != rest && rect.width > 0.0 {
+        if color != rest_color && rect.width > 0.0 {
             pen.fill_rect(rect, color);
         }
         if segment.emphasis == Emphasis::Selected {

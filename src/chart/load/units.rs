@@ -12,6 +12,7 @@ use crate::{
         geometry::Rect,
         hit::Layer,
         marked::Role,
+        number,
         pen::{MEAN_DASH, Pen},
         scene::Font,
         side::Side,
@@ -88,6 +89,13 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         // The count steps over the line of the mean.
         let x = if (x - GAP / 2.0..x + total_width + GAP / 2.0).contains(&mean_x) { mean_x + GAP } else { x };
         pen.text_left((x, marks.center_y()), Font::LARGE, theme.ink, &total);
+        let share = number::percent_tenths(f64::from(partition.records) / f64::from(units.total), labels);
+        let share_width = Font::LABEL.text_width(&share);
+        let share_x = x + total_width + GAP / 2.0;
+        let share_x = if (share_x - GAP..share_x + share_width).contains(&mean_x) { mean_x + GAP } else { share_x };
+        if is_titled && !units.may_be_percentages && share_x + share_width <= width {
+            pen.text_left((share_x, marks.center_y()), Font::LABEL, theme.ink2, &share);
+        }
         let (mut keys_x, y) = if is_titled {
             (title_width, row.y + TITLE_HEIGHT / 2.0)
         } else {

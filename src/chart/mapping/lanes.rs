@@ -29,6 +29,7 @@ use crate::{
     },
     report::{MAX_LANES, Report},
     scenario::Measure,
+    text::distinct::MIN_COLUMNS,
 };
 
 /// Above and below the lanes.
@@ -67,6 +68,7 @@ const MIN_HEIGHT_FOR_HALF_BLOCK_NUMBERS: f64 = 10.0;
 const SMALL_NUMBER_PITCH: f64 = 11.0;
 const MIN_HEIGHT_FOR_TEXT: f64 = 15.0;
 const MIN_HEIGHT_FOR_LARGE_NUMBER: f64 = 20.0;
+const MIN_HEIGHT_FOR_TWO_LINES: f64 = 26.0;
 const MIN_HEIGHT_FOR_SHARE: f64 = 34.0;
 /// For a box per missing partition, instead of one for all.
 const MIN_HEIGHT_FOR_SEPARATE_BOXES: f64 = 34.0;
@@ -104,6 +106,8 @@ fn side_with_all_names(report: &Report) -> Option<Side> {
 
 /// The layout of the lanes, which fill the chart. Their heights differ by at most a pixel.
 pub(super) struct Lanes {
+    /// Whether each key has a line, but they are too many to name them all.
+    pub is_crowded: bool,
     pub partition_counts: [u32; 2],
     pub lane_height: f64,
     /// Whether each gutter has key labels.
@@ -126,9 +130,11 @@ impl Lanes {
         let lane_count = partition_counts[Side::A].max(partition_counts[Side::B]).max(1);
         let height_within = |margin: f64| (height - 2.0 * margin).max(1.0) / f64::from(lane_count);
         let min_height = if pen.is_small { SMALL_NUMBER_PITCH } else { MIN_HEIGHT_FOR_TEXT };
-        let is_counted = report.mapping.has_few_keys && !report.mapping.names_keys && !pen.is_small;
-        let margin_top = if is_counted || height_within(MARGIN) < min_height { THIN_LANE_MARGIN } else { MARGIN };
+        let is_crowded = report.mapping.has_few_keys && !report.mapping.names_keys;
+        let min_height = if is_crowded && !pen.is_small { MIN_HEIGHT_FOR_TWO_LINES } else { min_height };
+        let margin_top = if height_within(MARGIN) < min_height { THIN_LANE_MARGIN } else { MARGIN };
         Self {
+            is_crowded,
             partition_counts,
             lane_height: height_within(margin_top),
             has_names: [false; 2],
@@ -155,11 +161,13 @@ impl Lanes {
         if is_narrow {
             lanes.gutters = [(chart_width * NARROW_MIN_GUTTER_FRACTION).floor(); 2];
         }
+        let longest = key_labels::widest(report);
         if !report.mapping.names_keys {
+            lanes.has_names[Side::A] = lanes.is_crowded && lane_height >= MIN_HEIGHT_FOR_TWO_LINES;
+            lanes.widen(lanes.gutter_for(longest.max(MIN_COLUMNS)).min(lanes.max_gutter()));
             return lanes;
         }
         lanes.has_names = [true; 2];
-        let longest = key_labels::widest(report);
         if !lanes.make_room(longest) {
             if let Some(side) = side_with_all_names(report) {
                 lanes.has_names[side.opposite()] = false;
@@ -168,6 +176,11 @@ impl Lanes {
             lanes.widen(lanes.gutter_for(longest).min(lanes.max_gutter()));
         }
         lanes
+    }
+
+    /// Whether the left rail names some of many keys.
+    pub fn names_some(&self) -> bool {
+        self.is_crowded && self.has_names[Side::A]
     }
 
     fn gutter_for(&self, key_columns: usize) -> f64 {
@@ -180,7 +193,7 @@ impl Lanes {
         let limit = if self.has_names == [true; 2] {
             self.chart_width * if self.is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }
         } else {
-            self.chart_width * (1.0 - MIN_LINES_FRACTION) - self.gutter_for(0)
+            self.chart_width * (1.0 - MIN_LINES_FRACTION) - if self.has_names[Side::A] { b } else { a }
         };
         limit.floor().max(a).max(b)
     }

@@ -2,7 +2,7 @@
 //!
 //! Each partition number has a horizontal [lane](super::lanes). A key with the same partition in both topics is a solid horizontal line,
 //! and any other a dashed curve. If one producer chooses the partition at random, the line is a dotted stub that ends in a question mark.
-//! Above 20 keys, the partitions have counts in place of names, and the lines are thin and solid. Lengths are in CSS pixels.
+//! Above 20 keys, the lines are solid, and [only some](crowded) have names. Lengths are in CSS pixels.
 //!
 //! A *rail* is a topic's vertical axis, at its end of the lanes.
 
@@ -31,6 +31,7 @@ use crate::{
     text::{distinct, labels::fill, shorten::columns},
 };
 
+mod crowded;
 mod ghosts;
 mod labels;
 mod layout;
@@ -58,6 +59,8 @@ const SMALL_SCALE: f64 = 0.7;
 
 /// The part of the problem colour in a counted key's line. It leaves a contrast of 3:1.
 const COUNTED_INTENSITY: f64 = 0.7;
+/// Replaces `COUNTED_INTENSITY` behind lines that have names.
+const UNNAMED_INTENSITY: f64 = 0.4;
 const COUNTED_RADIUS: f64 = 2.0;
 
 const START_RADIUS: f64 = 3.25;
@@ -84,7 +87,13 @@ const TOOLTIP_FRAME: f64 = 48.0;
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let mut lanes = Lanes::new(pen, report);
     let (mut key_lines, overflows) = layout::lay_out(&mut lanes, report, states);
-    let notable = if lanes.is_small { Vec::new() } else { labels::notable_keys(report, states) };
+    let notable = if lanes.names_some() {
+        states.lasting_keys()
+    } else if lanes.is_small {
+        Vec::new()
+    } else {
+        labels::notable_keys(report, states)
+    };
     for line in &mut key_lines {
         line.is_notable = notable.contains(&line.key.id);
     }
@@ -100,10 +109,10 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     ghosts::draw_trails(pen, &lanes, &key_lines, &ghosts);
     let mut stacked: Vec<_> = key_lines.iter().collect();
     let is_counted = |line: &Line| !report.mapping.names_keys && !line.stands_out();
-    stacked.order_by_key(|line| (!is_counted(line), line.state, line.emphasis, line.is_match()));
+    stacked.order_by_key(|line| (!is_counted(line), line.state, line.emphasis, line.is_match(), line.has_row));
     let (counted, stacked) = stacked.split_at(stacked.partition_point(|line| is_counted(line)));
     for line in counted {
-        draw_counted_line(pen, &lanes, line);
+        draw_counted_line(pen, &lanes, report, line);
     }
     for line in stacked {
         draw_line(pen, &lanes, line, stroke_width(&lanes, report, line));
@@ -118,7 +127,9 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     for overflow in &overflows {
         draw_overflow(pen, &lanes, overflow);
     }
-    labels::name_notable_keys(pen, &lanes, report, &key_lines, &notable);
+    if !lanes.names_some() {
+        labels::name_notable_keys(pen, &lanes, report, &key_lines, &notable);
+    }
     let occupied = overlay::Occupied::by_lines(&key_lines);
     add_hit_regions(pen, &lanes, &key_lines);
     draw_tooltips(pen, &lanes, report, &key_lines, states);
@@ -135,15 +146,15 @@ fn stroke_width(lanes: &Lanes, report: &Report, line: &Line) -> f64 {
     if lanes.is_narrow {
         stroke *= NARROW_STROKE_SCALE;
     }
-    if line.emphasis == Emphasis::Typed {
+    if line.emphasis == Emphasis::Typed && !report.has_traffic_widths() {
         stroke = TYPED_STROKE;
     }
-    if line.is_notable && !report.mapping.names_keys {
+    if line.is_notable && lanes.is_crowded && !report.has_traffic_widths() {
         stroke = stroke.max(MIN_MARKED_STROKE);
     }
     if line.is_own() {
         stroke *= mark_scale(lanes);
-    } else if lanes.is_small || line.emphasis == Emphasis::Example {
+    } else if lanes.is_small || (line.emphasis == Emphasis::Example && !report.has_traffic_widths()) {
         stroke = THIN_STROKE;
     }
     if line.state.is_highlighted() { stroke + HIGHLIGHT_EXTRA_STROKE } else { stroke }
@@ -174,13 +185,15 @@ fn draw_glow(pen: &mut Pen, lanes: &Lanes, line: &Line) {
     }
 }
 
-/// One of too many lines to name. It is solid, unless forced colours leave only the dashes to tell a mismatch.
-fn draw_counted_line(pen: &mut Pen, lanes: &Lanes, line: &Line) {
-    let (color, ends @ [from, to]) = (outcome_color(pen, line), line.ends(lanes));
-    if line.is_match() || line.stub_side().is_some() || pen.look.forced.is_some() {
-        draw_line(pen, lanes, line, BASE_STROKE);
+/// One of many lines. A mismatch without a name is pale, unless forced colours leave only the dashes to tell it.
+fn draw_counted_line(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
+    let (mut color, ends @ [from, to]) = (outcome_color(pen, line), line.ends(lanes));
+    let stroke = stroke_width(lanes, report, line);
+    if line.is_match() || line.has_row[Side::A] || line.stub_side().is_some() || pen.look.forced.is_some() {
+        draw_line(pen, lanes, line, stroke);
     } else {
-        pen.path(lanes.curve(from, to), THIN_STROKE, pen.theme.surface.mix(color, COUNTED_INTENSITY));
+        color = pen.theme.surface.mix(color, if lanes.names_some() { UNNAMED_INTENSITY } else { COUNTED_INTENSITY });
+        pen.path(lanes.curve(from, to), if report.has_traffic_widths() { stroke } else { THIN_STROKE }, color);
     }
     for side in Side::BOTH.into_iter().filter(|&side| line.partitions[side].is_some() && !lanes.is_small) {
         pen.circle(ends[side], COUNTED_RADIUS, color);
@@ -198,7 +211,7 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
         if line.has_row[side] {
             pen.random_icon(ends[side.opposite()], color);
         }
-    } else if !line.is_match() && !line.is_yours() {
+    } else if !line.is_match() && !line.is_yours() && (!lanes.is_crowded || pen.look.forced.is_some()) {
         let dash = if lanes.is_narrow { SHORT_MISMATCH_DASH } else { MISMATCH_DASH };
         pen.dashed_path(&lanes.curve(from, to), stroke, color, dash);
     } else if is_horizontal {
@@ -236,7 +249,9 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, line: &Line) {
             (Font::KEY, if line.is_match() { theme.on } else { theme.ink2 })
         }
         _ if line.is_match() => (Font::STRONG_KEY, theme.on),
-        State::Plain if line.emphasis == Emphasis::Normal => (Font::KEY, theme.ink),
+        State::Plain if line.emphasis == Emphasis::Normal && !(lanes.is_crowded && line.is_notable) => {
+            (Font::KEY, theme.ink)
+        }
         _ => (Font::STRONG_KEY, theme.ink),
     };
     let is_empty_key = line.key.key.as_deref().is_some_and(str::is_empty);
@@ -256,12 +271,13 @@ fn draw_key_labels(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 /// `+3` after a lane's key labels, or `4 keys` in place of them.
 fn draw_overflow(pen: &mut Pen, lanes: &Lanes, overflow: &Overflow) {
     let (color, labels, count) = (pen.theme.ink3, &pen.look.labels, overflow.unnamed.len() as u32);
-    let text = if overflow.is_only_row {
-        let [long, short] = number::key_counts(count, labels);
-        if Font::LABEL.words_fit(&long, lanes.label_width(overflow.side)) { long } else { short }
+    let [long, short] = if overflow.is_only_row {
+        number::key_counts(count, labels)
     } else {
-        fill(labels.more(), &number::count(count, labels))
+        let long = if lanes.is_crowded { labels.more_values() } else { labels.more() };
+        [long, labels.more()].map(|template| fill(template, &number::count(count, labels)))
     };
+    let text = if Font::LABEL.words_fit(&long, lanes.label_width(overflow.side)) { long } else { short };
     lanes.indented_text(pen, overflow.side, (overflow.indent, overflow.y), Font::LABEL, color, &text);
 }
 
@@ -325,7 +341,9 @@ fn tooltip_targets<'a, 'b>(look: &Look, key_lines: &'a [Line<'b>]) -> Vec<&'a Li
 /// A tooltip shows a selected key and its partitions, in the middle of its line.
 fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Line], states: &States) {
     let mut previous: Option<Rect> = None;
-    for line in tooltip_targets(pen.look, key_lines) {
+    // Among many lines, a lasting tooltip would hide some.
+    let is_needed = |line: &&Line| !lanes.names_some() || line.state == State::Hover;
+    for line in tooltip_targets(pen.look, key_lines).into_iter().filter(is_needed) {
         let [from, to] = line.ends(lanes);
         let (x, mut y) = (f64::midpoint(from.0, to.0), f64::midpoint(from.1, to.1));
         if let Some(previous) = previous

@@ -1,7 +1,7 @@
 //! The Matrix chart for few partitions: a grid with topic A's partitions as rows and topic B's as columns.
 //!
-//! Each cell shows its only key, or its number of keys. The diagonal, where the partitions match, is outlined. A small chart has a
-//! mark per key instead of text. Lengths are in CSS pixels.
+//! Up to 40 keys, each has a mark, and either all have their names or none has. With more, a cell shows its only key or its number of
+//! keys. Lengths are in CSS pixels.
 
 use alloc::{
     format,
@@ -12,7 +12,8 @@ use alloc::{
 
 use super::{
     labels::{
-        COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_letters, draw_titles, draw_tooltip,
+        COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_bracket, draw_letters, draw_titles,
+        draw_tooltip,
     },
     marks,
 };
@@ -27,7 +28,7 @@ use crate::{
         state::States,
     },
     copartition::Cell,
-    report::{KeyRow, MAX_LINES, Pick, Report},
+    report::{KeyRow, Pick, Report},
     text::Labels,
 };
 
@@ -72,7 +73,7 @@ impl Grid {
         };
         let pitch =
             |length: f64, cells: u32, max| clamp(((length + CELL_GAP) / f64::from(cells)).floor(), MIN_PITCH, max);
-        let name_pitch = Font::KEY.width(key_labels::widest(report)).ceil() + CELL_GAP + 2.0 * TEXT_PADDING;
+        let name_pitch = Font::KEY.width(key_labels::widest(report)).ceil() + CELL_GAP + 4.0 * TEXT_PADDING;
         let column_pitch = pitch(pen.look.width - left, columns, name_pitch.max(MAX_PITCH));
         let row_pitch = pitch(pen.look.height - top - margin_bottom, rows, MAX_PITCH);
         Self { left, top, column_pitch, row_pitch, rows, columns }
@@ -106,10 +107,14 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     } else {
         draw_titles(pen, report);
         draw_partition_numbers(pen, &grid);
+        draw_bracket(pen, report, &|a, b| grid.cell(a, b));
     }
-    draw_empty_grid(pen, &grid);
+    draw_empty_grid(pen, &grid, report);
     draw_ghosts(pen, &grid, cells);
-    let named = draw_cells(pen, &grid, report, states);
+    draw_cells(pen, &grid, report, states);
+    if report.has_key_marks() {
+        draw_keys(pen, &grid, report, states);
+    }
     if !pen.is_small {
         add_hit_regions(pen, &grid, cells, states);
     }
@@ -118,23 +123,30 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
             draw_tooltip(pen, report, cell, grid.cell(cell.a, cell.b), &format!("{} → {}", cell.a, cell.b));
         }
     }
-    marks::draw_marked_keys(pen, report, states, area, &named, &|a, b| grid.cell(a, b));
+    marks::draw_marked_keys(pen, report, states, area, &|a, b| grid.cell(a, b));
 }
 
 fn pick(cell: &Cell) -> Pick {
     Pick::Pair { a: cell.a, b: cell.b }
 }
 
+/// Forced colours have no tints.
+pub(super) fn has_tinted_diagonal(pen: &Pen, report: &Report) -> bool {
+    report.has_key_marks() && pen.look.forced.is_none()
+}
+
 fn diagonal_stroke(pen: &Pen) -> f64 {
     if pen.is_small { 1.0 } else { DIAGONAL_STROKE }
 }
 
-fn draw_empty_grid(pen: &mut Pen, grid: &Grid) {
+fn draw_empty_grid(pen: &mut Pen, grid: &Grid, report: &Report) {
     let theme = pen.theme;
     for row in 0..grid.rows {
         for column in 0..grid.columns {
             let rect = grid.cell(row, column);
-            if row == column {
+            if row == column && has_tinted_diagonal(pen, report) {
+                pen.fill_rect(rect, marks::diagonal_tint(pen));
+            } else if row == column {
                 pen.fill_rect(rect, theme.surface);
                 pen.outline(rect, diagonal_stroke(pen), theme.on);
             } else {
@@ -154,19 +166,17 @@ fn draw_ghosts(pen: &mut Pen, grid: &Grid, cells: &[Cell]) {
     }
 }
 
-/// Draws the cells that have keys. Returns the ids of those that it names.
-fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) -> Vec<u32> {
-    let mut named = Vec::new();
+/// Draws the cells that have keys.
+fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
     let (theme, cells) = (pen.theme, &report.alignment.cells);
     let share = |cell: &Cell| report.alignment.share_of(cell, report.settings.measure());
     let largest_mismatch = cells.iter().filter(|cell| cell.a != cell.b).map(share).fold(0.0, f64::max);
     let min_heavy_share = HEAVY_SHARE.min(HEAVY_FRACTION_OF_LARGEST * largest_mismatch);
-    let is_countable =
-        pen.is_small && report.alignment.compared_keys() <= MAX_LINES && !report.keys.has_only_record_counts();
+    let is_countable = report.has_key_marks();
     for cell in cells {
         let (rect, state, is_match) = (grid.cell(cell.a, cell.b), states.pair(cell.a, cell.b), cell.a == cell.b);
         let (background, border) = if is_match {
-            (if is_countable { theme.on_tint } else { theme.on_mid }, theme.on)
+            (theme.on_mid, theme.on)
         } else if share(cell) >= min_heavy_share && !is_countable {
             (theme.off_mid, theme.off)
         } else {
@@ -175,7 +185,7 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) -> V
         pen.fill_rect(rect, background);
         if state.is_highlighted() {
             pen.outline(rect, HIGHLIGHT_STROKE, border);
-        } else if is_match {
+        } else if is_match && !has_tinted_diagonal(pen, report) {
             pen.outline(rect, diagonal_stroke(pen), border);
         } else if background == theme.surface {
             // In forced-colours mode the tints equal the chart's background, so only an outline shows the cell.
@@ -184,36 +194,33 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) -> V
         if states.is_focused(&pick(cell)) {
             pen.focus_ring(rect.outset(FOCUS_OUTSET));
         }
-        if is_countable {
-            marks::draw_countable(pen, cell, rect, border);
-        } else if !pen.is_small && grid.has_room_for_text() {
+        if !is_countable && !pen.is_small && grid.has_room_for_text() {
             let (width, labels) = (rect.width - TEXT_PADDING, &pen.look.labels);
-            if let Some((key, text)) = cell_name(report, states, cell, width, labels) {
+            if let Some((key, text)) = cell_name(report, cell, width, labels) {
                 let font = if states.is_typed(key.id) { Font::STRONG_KEY } else { Font::KEY };
                 pen.text_centered(rect.center(), font, theme.ink, &text);
-                named.push(key.id);
             } else if let Some(text) = cell_count(report, cell, width, labels) {
                 pen.text_centered(rect.center(), Font::STRONG, theme.ink, &text);
             }
         }
     }
-    named
 }
 
-/// A cell's only key, or `bob +2` for a typed key or the why strip's. `None` if it has no such key, or no room for it.
-fn cell_name<'a>(
-    report: &'a Report,
-    states: &States,
-    cell: &Cell,
-    width: f64,
-    labels: &Labels,
-) -> Option<(&'a KeyRow, String)> {
+fn draw_keys(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
+    let cells = report.alignment.cells.iter().map(|cell| (cell, grid.cell(cell.a, cell.b)));
+    let names = || cells.clone().map(|(cell, rect)| marks::names(report, cell, rect)).collect::<Option<Vec<_>>>();
+    match (!pen.is_small).then(names).flatten() {
+        Some(names) => names.iter().flatten().for_each(|name| name.draw(pen, states)),
+        None => cells.for_each(|(cell, rect)| marks::draw_countable(pen, cell, rect)),
+    }
+}
+
+/// A cell's only key, or `bob +2` for a typed key. `None` if it has no such key, or no room for it.
+fn cell_name<'a>(report: &'a Report, cell: &Cell, width: f64, labels: &Labels) -> Option<(&'a KeyRow, String)> {
     let keys = report.keys.rows.iter().filter(|row| row.a == Some(cell.a) && row.b == Some(cell.b));
     let recency = |row: &KeyRow| report.typed.iter().position(|id| *id == row.id);
     let is_only_key = cell.keys == 1 && !report.keys.has_only_record_counts();
-    let is_explained = |row: &KeyRow| states.is_explained(row.id) && report.mapping.has_few_keys;
-    let candidates = keys.filter(|row| is_only_key || is_explained(row) || recency(row).is_some());
-    let row = candidates.min_by_key(|row| (!is_explained(row), recency(row)))?;
+    let row = keys.filter(|row| is_only_key || recency(row).is_some()).min_by_key(|row| recency(row))?;
     let others =
         if cell.keys > 1 { format!(" +{}", number::count(cell.keys as u32 - 1, labels)) } else { String::new() };
     let room = Font::KEY.columns_in(width).saturating_sub(others.len());

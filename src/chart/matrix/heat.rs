@@ -12,8 +12,10 @@
 use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{
+    cells::has_tinted_diagonal,
     labels::{
-        COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_letters, draw_titles, draw_tooltip,
+        COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_bracket, draw_letters, draw_titles,
+        draw_tooltip,
     },
     marks,
 };
@@ -164,23 +166,47 @@ impl Plot {
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     let plot = Plot::new(pen, report);
-    draw_bitmap(pen, &plot, report, states);
-    // In a small chart, the outline would look like two more diagonals of tiles.
-    if !pen.is_small || report.mapping.has_few_keys {
-        draw_diagonal(pen, &plot);
+    if report.has_key_marks() {
+        draw_keys(pen, &plot, report);
+    } else {
+        draw_bitmap(pen, &plot, report, states);
+        // In a small chart, the outline would look like two more diagonals of tiles.
+        if !pen.is_small {
+            draw_diagonal(pen, &plot);
+        }
+        draw_dots(pen, &plot, report, states);
     }
-    draw_dots(pen, &plot, report, states);
     if pen.is_small {
         draw_letters(pen, plot.area);
     } else {
         draw_titles(pen, report);
         draw_partition_labels(pen, &plot, report);
+        draw_bracket(pen, report, &|a, b| plot.tile(a, b));
         add_hit_regions(pen, &plot, report);
     }
     if !states.is_idle() {
         draw_selection(pen, &plot, report, states);
     }
-    marks::draw_marked_keys(pen, report, states, plot.area, &[], &|a, b| plot.tile(a, b));
+    marks::draw_marked_keys(pen, report, states, plot.area, &|a, b| plot.tile(a, b));
+}
+
+/// A mark for each of a few keys, in place of the bitmap.
+fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
+    pen.fill_rect(plot.area, pen.theme.chrome);
+    let (common, first) = (plot.rows.partitions.min(plot.columns.partitions), plot.tile(0, 0));
+    if !has_tinted_diagonal(pen, report) {
+        draw_diagonal(pen, plot);
+    } else if first.width.min(first.height) < MIN_STAIR_SIZE {
+        let last = plot.tile(common - 1, common - 1);
+        pen.path(vec![(first.x, first.y), (last.right(), last.bottom())], MIN_STAIR_SIZE, marks::diagonal_tint(pen));
+    } else {
+        for partition in (0..common).step_by(plot.rows.group_size as usize) {
+            pen.fill_rect(plot.tile(partition, partition), marks::diagonal_tint(pen));
+        }
+    }
+    for cell in &report.alignment.cells {
+        marks::draw_countable(pen, cell, plot.tile(cell.a, cell.b));
+    }
 }
 
 fn draw_bitmap(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {

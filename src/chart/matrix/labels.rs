@@ -13,11 +13,14 @@ use crate::{
     },
     copartition::Cell,
     report::Report,
+    text::labels::fill_all,
 };
 
-// The middle of the two lines of text above the matrix.
+// The middle of the lines of text above the matrix.
 const TITLE_Y: f64 = 8.0;
-pub(super) const COLUMN_LABEL_Y: f64 = 33.0;
+const BRACKET_Y: f64 = 22.0;
+pub(super) const COLUMN_LABEL_Y: f64 = 36.0;
+const BRACKET_DEPTH: f64 = 4.0;
 /// Reserved for the arrows before the topics' names, and the gap between them.
 const ARROWS_WIDTH: f64 = 48.0;
 /// From a cell's edge to the outside of its focus ring.
@@ -49,6 +52,33 @@ pub(super) fn draw_titles(pen: &mut Pen, report: &Report) {
     let [a, b] = if fits { long } else { topic_labels::pair(report, font, width - ARROWS_WIDTH) };
     pen.text_left((0.0, TITLE_Y), font, color, &format!("↓ {a}"));
     pen.text_right((width, TITLE_Y), font, color, &format!("→ {b}"));
+}
+
+/// Among few keys, marks the partitions that only one topic has. `cell_rect` gives the cell for a partition of A and one of B.
+pub(super) fn draw_bracket(pen: &mut Pen, report: &Report, cell_rect: &dyn Fn(u32, u32) -> Rect) {
+    let (theme, [a, b]) = (pen.theme, [report.settings.a.partitions, report.settings.b.partitions]);
+    if a == b || !report.has_key_marks() {
+        return;
+    }
+    let only_in = |topic: &str| fill_all(pen.look.labels.only_in(), &[("topic", topic)]);
+    if a > b {
+        let rows = cell_rect(b, 0).union(cell_rect(a - 1, 0));
+        let (text, x) = (format!("{} {}", number::range(b, a - 1), only_in("A")), rows.x - BRACKET_DEPTH - 0.5);
+        // The label has a small copy, since no text fits beside the rows.
+        for (top, bottom) in [(rows.y, rows.bottom()), (BRACKET_Y - 5.0, BRACKET_Y + 5.0)] {
+            pen.path([(rows.x - 1.0, top), (x, top), (x, bottom), (rows.x - 1.0, bottom)].into(), 1.0, theme.edge);
+        }
+        return pen.text_left((rows.x + BRACKET_DEPTH, BRACKET_Y), Font::LABEL, theme.ink3, &text);
+    }
+    let columns = cell_rect(0, a).union(cell_rect(0, b - 1));
+    let width = |text: &str| Font::LABEL.words_width(text) + 2.0 * BRACKET_DEPTH;
+    let fits = |text: &str| width(text) + 2.0 * BRACKET_DEPTH <= columns.width;
+    let text = Some(only_in(&report.settings.b.name)).filter(|text| fits(text)).unwrap_or_else(|| only_in("B"));
+    let (left, right, y) = (columns.x + 0.5, columns.right() - 0.5, BRACKET_Y + 0.5);
+    pen.path([(left, y + BRACKET_DEPTH), (left, y), (right, y), (right, y + BRACKET_DEPTH)].into(), 1.0, theme.edge);
+    let x = if fits(&text) { columns.center_x() } else { (left - width(&text) / 2.0).max(width(&text) / 2.0) };
+    pen.fill_rect(Rect::centered((x, BRACKET_Y), width(&text) - 2.0, Font::LABEL.size()), theme.surface);
+    pen.text_centered((x, BRACKET_Y), Font::LABEL, theme.ink3, &text);
 }
 
 /// Shows a cell's partitions and number of keys, above or below `rect`, whichever is towards the middle of the chart.

@@ -1,11 +1,16 @@
 //! Single keys in both layouts of the Matrix chart: a dot for a match, and a diamond for a mismatch. Lengths are in CSS pixels.
 
+use alloc::{string::String, vec::Vec};
+
 use crate::{
     chart::{
         geometry::{Point, Rect, clamp},
+        key_labels,
         marked::{MarkedKey, PILL_HEIGHT, Role},
+        number,
         pen::Pen,
         placement::Space,
+        scene::Font,
         side::Side,
         state::States,
         theme::Rgb,
@@ -19,6 +24,11 @@ const MIN_DRAFT_RADIUS: f64 = 3.5;
 const MAX_RADIUS: f64 = 4.5;
 /// Gives a dot about the area of a diamond.
 const DOT_SCALE: f64 = 0.75;
+/// More marks than this cannot be counted at a glance.
+const MAX_COUNTABLE: u32 = 6;
+const NAME_HEIGHT: f64 = 13.0;
+/// For the mark before a name.
+const NAME_INDENT: f64 = 10.0;
 const HALO: f64 = 1.5;
 const RING_STROKE: f64 = 2.0;
 /// The minimum width and height of the ring around a selected key's cell.
@@ -34,16 +44,72 @@ fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rg
     }
 }
 
-/// Draws a mark for each key of a cell, or fills the cell if they would be too small.
-pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect, color: Rgb) {
-    let (keys, inner) = (cell.keys as u32, rect.inset(1.0));
+/// The background of a cell on the diagonal that has no key.
+pub(super) fn diagonal_tint(pen: &Pen) -> Rgb {
+    pen.theme.on_tint.mix(pen.theme.on_mid, 0.4)
+}
+
+fn cell_color(pen: &Pen, cell: &Cell) -> Rgb {
+    if cell.a == cell.b { pen.theme.on } else { pen.theme.off }
+}
+
+/// A key's mark and name, which start at `position`.
+pub(super) struct Named<'a> {
+    cell: &'a Cell,
+    id: u32,
+    position: Point,
+    text: String,
+}
+
+/// The keys of a cell, in as few columns as its height allows; `None` unless all are legible.
+pub(super) fn names<'a>(report: &Report, cell: &'a Cell, rect: Rect) -> Option<Vec<Named<'a>>> {
+    let keys: Vec<_> = report.keys.rows.iter().filter(|row| (row.a, row.b) == (Some(cell.a), Some(cell.b))).collect();
+    let lines = ((rect.height / NAME_HEIGHT) as usize).min(keys.len());
+    if lines == 0 || keys.len() as u64 != cell.keys {
+        return None;
+    }
+    let width = rect.width / keys.len().div_ceil(lines) as f64;
+    let room = Font::KEY.columns_in(width - NAME_INDENT);
+    let texts: Vec<_> =
+        keys.iter().map(|key| key_labels::label(report, key.key.as_deref()?, room)).collect::<Option<_>>()?;
+    let padding = ((width - NAME_INDENT - Font::KEY.width(number::max_columns(&texts))) / 2.0).min(MAX_RADIUS);
+    let named = keys.iter().zip(texts).enumerate().map(|(index, (key, text))| {
+        let y = rect.center_y() + NAME_HEIGHT * ((index % lines) as f64 + 0.5 - lines as f64 / 2.0);
+        Named { cell, id: key.id, position: (rect.x + width * (index / lines) as f64 + padding, y), text }
+    });
+    Some(named.collect())
+}
+
+impl Named<'_> {
+    pub fn draw(&self, pen: &mut Pen, states: &States) {
+        let Self { cell, id, position: (x, y), ref text } = *self;
+        let is_bold = states.is_typed(id) || states.is_explained(id) || states.key(id).is_highlighted();
+        draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, cell_color(pen, cell));
+        pen.text_left((x + NAME_INDENT, y), if is_bold { Font::STRONG_KEY } else { Font::KEY }, pen.theme.ink, text);
+    }
+}
+
+/// Draws a mark for each key of a cell. A full cell has one mark and its count, or else is filled.
+pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect) {
+    let (keys, color) = (cell.keys as u32, cell_color(pen, cell));
+    // Marks may exceed a tiny cell.
+    let least = if pen.is_small { 2.0 * MIN_RADIUS } else { 2.0 * MAX_RADIUS };
+    let inner = Rect { width: (rect.width - 2.0).max(least), height: (rect.height - 2.0).max(least), ..rect };
     let radius_with = |rows: u32| {
         (inner.width / f64::from(keys.div_ceil(rows))).min(inner.height / f64::from(rows)).min(2.0 * MAX_RADIUS) / 2.0
     };
     let rows = (1..=keys).fold(1, |best, rows| if radius_with(rows) > radius_with(best) { rows } else { best });
     let (columns, radius) = (keys.div_ceil(rows), radius_with(rows));
+    let count = number::count(keys, &pen.look.labels);
+    let width = NAME_INDENT + Font::STRONG.text_width(&count);
+    let is_full = radius < MIN_DRAFT_RADIUS || keys > MAX_COUNTABLE;
+    if is_full && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
+        let (x, y) = (rect.center_x() - width / 2.0, rect.center_y());
+        draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, color);
+        return pen.text_left((x + NAME_INDENT, y), Font::STRONG, pen.theme.ink, &count);
+    }
     if radius < MIN_RADIUS {
-        return pen.fill_rect(rect, color);
+        return pen.fill_rect(Rect::centered(rect.center(), inner.width, inner.height), color);
     }
     let offset = |index: u32, count: u32| radius * (f64::from(2 * index + 1) - f64::from(count));
     for key in 0..keys {
@@ -54,14 +120,12 @@ pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect, color: Rgb)
 
 /// Marks the cells of the selected keys and the draft. A key with a partition in only one topic has its whole row or column.
 ///
-/// `area` is the matrix, and `cell_rect` gives the part of it for a partition of topic A and one of topic B. The cells
-/// already have the names of the keys in `named`.
+/// `area` is the matrix, and `cell_rect` gives the part of it for a partition of topic A and one of topic B.
 pub(super) fn draw_marked_keys(
     pen: &mut Pen,
     report: &Report,
     states: &States,
     area: Rect,
-    named: &[u32],
     cell_rect: &dyn Fn(u32, u32) -> Rect,
 ) {
     if let Some((a, b)) = states.explained.and_then(|key| key.a.zip(key.b)).filter(|_| !pen.is_small) {
@@ -69,10 +133,7 @@ pub(super) fn draw_marked_keys(
         let ring = Rect::centered(cell.center(), cell.width.max(MIN_RING_SIZE), cell.height.max(MIN_RING_SIZE));
         pen.outline(ring, 1.0, pen.theme.ink);
     }
-    let mut marked_keys = states.followed_keys();
-    marked_keys.retain(|marked| !pen.is_small && !named.contains(&marked.key.id));
-    marked_keys.extend(states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed));
-    for marked in marked_keys {
+    for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
         let (a, b) = (marked.key.a, marked.key.b);
         let rect = match (a, b) {
             (Some(a), Some(b)) => cell_rect(a, b),
@@ -90,12 +151,10 @@ pub(super) fn draw_marked_keys(
         let is_draft_in_cell = marked.role == Role::Draft && a.and(b).is_some();
         if is_draft_in_cell && (pen.is_small || rect.height < PILL_HEIGHT) {
             draw_draft(pen, rect, a == b, keys_in_cell > 0);
-        } else if marked.role == Role::Typed {
-            pen.outline(ring, 1.0, pen.theme.ink);
         } else {
             pen.outline(ring, RING_STROKE, pen.theme.ink);
         }
-        if !pen.is_small {
+        if !pen.is_small && (marked.role == Role::Draft || !report.has_key_marks()) {
             let mut space = Space::new(Rect { x: 0.0, width: pen.look.width, ..area });
             for cell in report.alignment.cells.iter().take(if report.mapping.has_few_keys { usize::MAX } else { 0 }) {
                 space.reserve(cell_rect(cell.a, cell.b));
@@ -121,7 +180,7 @@ fn draw_pill(pen: &mut Pen, marked: MarkedKey, cell: Rect, has_other_keys: bool,
     if !has_other_keys && cell.height >= PILL_HEIGHT && cell.width >= pill.width() {
         return pill.draw(pen, (x, y));
     }
-    if cell.height >= 3.0 * PILL_HEIGHT {
+    if cell.height >= 3.0 * PILL_HEIGHT && !marked.report.has_key_marks() {
         return pill.draw(pen, (x, y - PILL_HEIGHT));
     }
     let dx = f64::midpoint(cell.width, pill.width()) + PILL_GAP;

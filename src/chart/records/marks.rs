@@ -54,8 +54,11 @@ pub(super) enum Chip {
     Wrong,
     /// A placeholder for the value that a lookup did not find.
     Missing,
-    /// A record that has been consumed, or a result that is still pending.
+    /// A result that is still pending.
     Faded,
+    /// A record that has been consumed. It has a check mark.
+    Read,
+    FollowedRead,
 }
 
 /// Whether a card is involved in the current step.
@@ -140,12 +143,18 @@ impl Pen<'_> {
             Chip::Hit => (theme.on, None, Font::STRONG_KEY, theme.text_on_on),
             Chip::Wrong => (theme.off, None, Font::STRONG_KEY, theme.text_on_off),
             Chip::Missing => (theme.off_tint, None, Font::STRONG_KEY, theme.off),
-            Chip::Faded => (theme.sunken, Some(Border::thin(theme.line2)), Font::KEY, theme.ink3),
+            Chip::FollowedRead => (theme.sunken, Some(Border::thin(theme.edge)), Font::STRONG_KEY, theme.ink2),
+            Chip::Faded | Chip::Read => (theme.sunken, Some(Border::thin(theme.line2)), Font::KEY, theme.ink3),
         };
         self.card(rect, background, border);
         if chip == Chip::Missing {
             let outline = rounded_rect(rect, THICK_BORDER / 2.0, SMALL_CORNER_RADIUS);
             self.dashed_path(&outline, THICK_BORDER, theme.off, MISSING_DASH);
+        }
+        if matches!(chip, Chip::Read | Chip::FollowedRead) {
+            let (x, y) = (rect.right() - 4.0, rect.y + 1.0);
+            self.circle((x, y), 5.0, background);
+            self.path(vec![(x - 3.5, y), (x - 1.0, y + 2.5), (x + 3.5, y - 3.0)], THICK_BORDER, color);
         }
         self.text_centered(rect.center(), font, color, text);
     }

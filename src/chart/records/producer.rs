@@ -75,10 +75,10 @@ pub(super) struct ProducerCard<'a> {
 }
 
 impl ProducerCard<'_> {
-    /// The card is flat if `rect` is more than twice as wide as high, and otherwise stacked.
+    /// The card is flat if `rect` is too low for its lines, and otherwise stacked.
     pub fn draw(&self, pen: &mut Pen, rect: Rect) {
         pen.card(rect, pen.theme.surface, Some(Border::thin(pen.theme.edge)));
-        if rect.width > 2.0 * rect.height {
+        if rect.height < PRODUCER_HEIGHT {
             self.draw_flat(pen, rect);
         } else {
             self.draw_stacked(pen, rect);

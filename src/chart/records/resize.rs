@@ -137,7 +137,8 @@ fn draw_followed_record(pen: &mut Pen, replay: &Replay, queues: &Queues, lane: R
     if let Some(slot) = slot
         && progress >= 1.0
     {
-        pen.chip(slot, Chip::FollowedValue, &replay.record_text(version, slot.width));
+        let chip = if replay.current_turn() >= turn as f64 { Chip::FollowedRead } else { Chip::FollowedValue };
+        pen.chip(slot, chip, &replay.record_text(version, slot.width));
         pen.make_selectable(slot, replay.resize.followed.id);
     }
     let entrance = (lane.x, lane.center_y());

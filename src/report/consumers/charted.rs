@@ -22,6 +22,8 @@ pub struct ChartedAssignment {
     /// For each of the [charted consumers](super::ConsumersReport::drawn_rows), the connections from its partitions of topic A, as
     /// `[co-located, split]`. Empty unless a consumer group joins exactly two topics.
     pub connections: Vec<[u64; 2]>,
+    /// Like `connections`, but always of keys. A key counts at its consumer in topic A.
+    pub(crate) keys: Vec<[u64; 2]>,
 }
 
 /// The consumers of one topic's partitions.
@@ -64,7 +66,9 @@ impl ChartedAssignment {
         } else {
             count_connections(&one_key_per_partition(scenario), owners, rows)
         };
-        Self { topics: topics.collect(), connects_keys, connections }
+        let has_keys_already = connects_keys || connections.is_empty();
+        let keys = if has_keys_already { connections.clone() } else { count_connections(cells, owners, rows) };
+        Self { topics: topics.collect(), connects_keys, connections, keys }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{MemberRow, owner};
+use super::{ConsumersReport, MemberRow, owner};
 use crate::report::{Report, possible::Possible};
 
 /// One partition of a key, connected to every partition of the other topic.
@@ -14,10 +14,17 @@ pub(crate) struct FanOut {
     pub partition: u32,
 }
 
+impl ConsumersReport {
+    /// Whether a consumer group joins exactly two topics.
+    pub(crate) fn joins_pair(&self) -> bool {
+        !self.charted.connections.is_empty()
+    }
+}
+
 impl Report {
     /// `None` unless a consumer group joins two topics, and a producer ignores their keys.
     pub(crate) fn fan_out(&self) -> Option<FanOut> {
-        if self.consumers.charted.connections.is_empty() || self.has_no_records() {
+        if !self.consumers.joins_pair() || self.has_no_records() {
             return None;
         }
         Some(match self.possible()? {

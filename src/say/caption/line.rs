@@ -119,7 +119,9 @@ fn load(voice: &Voice) -> Option<Text> {
 
 fn redis(voice: &Voice) -> Option<Text> {
     let (together, pairs) = (voice.report.redis.keys_in_one_slot(), voice.report.redis.input_keys());
-    let count = voice.plural_message("caption.redis", &values![n = together, m = pairs], together);
+    // The reader's pair is drawn, but not counted.
+    let id = if voice.report.your_redis_row().is_some() { "caption.redis.others" } else { "caption.redis" };
+    let count = voice.plural_message(id, &values![n = together, m = pairs], together);
     let effect = voice.message(if together < pairs { "caption.redis.split" } else { "caption.redis.together" });
     (is_about_pairs(voice.report) && pairs > 1).then(|| Text::join([count, effect]))
 }

@@ -161,6 +161,13 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     if voice.report.possible().is_some() {
         return mapping::legend(voice);
     }
+    if voice.report.has_key_marks() {
+        return Legend::new(voice)
+            .entry_if(voice.report.alignment.matching_keys() > 0, Swatch::Dot, "legend.same")
+            .entry_if(voice.report.alignment.mismatched_keys() > 0, Swatch::Diamond, "legend.other")
+            .entry(Swatch::Diagonal, "legend.diagonal")
+            .finish();
+    }
     // The diagonal is outlined even where it has no keys.
     Legend::new(voice)
         .entry(Swatch::MatchingCell, "legend.same")

@@ -210,16 +210,20 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let [has_co_located, has_split] = [0, 1].map(|kind| connections.iter().any(|counts| counts[kind] > 0));
     let (co_located, split) = if voice.report.fan_out().is_some() {
         ("legend.fanOutTogether", "legend.fanOutSplit")
-    } else if consumers.charted.connects_keys {
-        ("legend.keysTogether", "legend.keysSplit")
     } else {
         ("legend.bothSides", "legend.partedSides")
     };
     let charted_consumers = if consumers.busiest.is_some() { "legend.busiest" } else { "legend.firstConsumers" };
-    Legend::new(voice)
-        .entry(Swatch::SquareA, "legend.assigned")
+    let boxes = if consumers.joins_pair() {
+        let [a, b] = voice.pair().map(|topic| voice.topic_name(topic.settings));
+        Legend::new(voice).push(Swatch::SquareA, ["A: ", &a].concat()).push(Swatch::SquareB, ["B: ", &b].concat())
+    } else {
+        Legend::new(voice).entry(Swatch::SquareA, "legend.assigned")
+    };
+    boxes
         .entry_if(has_co_located, Swatch::SolidLine, co_located)
         .entry_if(has_split, Swatch::DashedLine, split)
+        .entry_if(consumers.busiest.is_some() && settings.topics > 1, Swatch::None, "legend.groupTraffic")
         .entry_if(settings.is_share_group(), Swatch::None, "legend.shared")
         .truncated(charted_consumers, consumers.charted_consumers(), consumers.members)
         .finish()

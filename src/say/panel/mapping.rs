@@ -208,7 +208,11 @@ pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<Le
         None if report.only_key_and_partition().is_some() => (false, false, None),
         None if report.is_single() && report.has_partition_shares() => (false, false, Some("legend.partitions")),
         None if report.is_single() => (false, false, Some("legend.partitions.plain")),
-        None => (alignment.matching_keys() > 0, alignment.mismatched_keys() > 0, None),
+        None => (
+            alignment.matching_keys() > 0,
+            alignment.mismatched_keys() > 0,
+            report.has_traffic_widths().then_some("legend.width"),
+        ),
     };
     let legend =
         Legend::new(voice).entry_if(has_match, swatches[0], same).entry_if(has_mismatch, swatches[1], different);

@@ -116,11 +116,10 @@ fn charts(voice: &Voice) -> Vec<SaidChart> {
     chart::describe(voice, if voice.report.plan.is_some() { &[ChartKind::Plan] } else { &[] })
 }
 
-/// The chart labels its other lines itself.
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let Some(messages) = PlanMessages::new(voice) else { return Vec::new() };
-    let mut entries = Vec::new();
-    if messages.plan.by_count.iter().any(|row| row.other_keys.low < row.other_keys.high) {
+    let mut entries = Vec::from([messages.legend_entry(Swatch::DottedLine, "plan.legend.floor")]);
+    if !messages.plan.stable_keys && messages.plan.by_count.iter().any(|row| row.other_keys.low < row.other_keys.high) {
         // The range of the busiest consumer's share for 80% of random key sets.
         entries.push(messages.legend_entry(Swatch::OtherKeysBand, "plan.legend.band"));
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use copartition::{
     chart::{Chart, Look},
-    report::{Pick, Report},
+    report::{KeyRow, Pick, Report},
 };
 use proptest::{collection::vec, prelude::*, sample::select};
 
@@ -50,10 +50,14 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
         let length = KEY_CHARACTER * key.len() as f64 + 6.0;
         let has_room = match chart {
             Chart::Matrix => {
-                let [.., width, height] = hits.bounds(&Pick::Pair { a: row.a?, b: row.b? })?;
-                let is_alone = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b)).count() == 1;
+                // All keys have names, or none has.
                 let has_cells = report.settings.a.partitions.max(report.settings.b.partitions) <= 24;
-                is_alone && has_cells && width >= length && height >= 13.0
+                let fits = |row: &KeyRow| {
+                    let [.., width, height] = hits.bounds(&Pick::Pair { a: row.a?, b: row.b? })?;
+                    let keys = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b)).count();
+                    Some(width >= KEY_CHARACTER * row.key.as_ref()?.len() as f64 + 10.0 && height >= 13.0 * keys as f64)
+                };
+                has_cells && rows.iter().all(|row| fits(row) == Some(true))
             }
             Chart::LoadA => {
                 let [.., width, _] = hits.bounds(&Pick::Key { id: row.id })?;
@@ -62,7 +66,7 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
             _ => {
                 let [.., height] = hits.bounds(&Pick::Partition { topic: "a", partition: row.a?, last: row.a? })?;
                 let is_alone = rows.iter().filter(|other| other.a == row.a).count() == 1;
-                is_alone && rows.len() <= 20 && height >= 15.0 && length <= look.width / 3.0
+                is_alone && height >= if rows.len() <= 20 { 15.0 } else { 26.0 } && length <= look.width / 3.0
             }
         };
         has_room.then_some(key)
@@ -89,6 +93,7 @@ proptest! {
         for chart in [Chart::Mapping, Chart::Matrix, Chart::Load, Chart::LoadA] {
             prop_assert_eq!(check(chart, &report, &look), Ok(()), "{:?}", chart);
             let labels = key_labels(chart, &report, &look);
+            prop_assert!(chart != Chart::Matrix || [0, keys.len()].contains(&labels.len()), "{labels:?}");
             for label in &labels {
                 assert_is_legible(label, &keys);
             }
@@ -100,11 +105,15 @@ proptest! {
             prop_assert!(is_named || !is_hot || chart == Chart::Matrix, "the hot key in {chart:?}: {labels:?}");
         }
         let pins = [None, Some(Pick::Key { id: keys.len() as u32 - 1 }), Some(Pick::Partition { topic: "a", partition: a - 1, last: a - 1 })];
-        for (pin, chart) in pins.into_iter().flat_map(|pin| [(pin, Chart::Load), (pin, Chart::LoadA)]) {
+        for (pin, chart) in pins.into_iter().flat_map(|pin| [Chart::Load, Chart::LoadA, Chart::Matrix, Chart::Consumers].map(|chart| (pin, chart))) {
             let texts = texts(chart, &report, &Look { pin, ..look.clone() });
             for (index, (text, area)) in texts.iter().enumerate() {
-                prop_assert_eq!(texts[..index].iter().find(|(_, other)| overlap(area, other)), None, "{} with {:?}", text, pin);
+                prop_assert_eq!(texts[..index].iter().find(|(_, other)| overlap(area, other)), None, "{} in {:?} with {:?}", text, chart, pin);
             }
+        }
+        for (chart, fields) in [(Chart::Consumers, "panel=consumers"), (Chart::Plan, "panel=plan&change=9&rate=100&capacity=40")] {
+            let report = reported(&format!("{link}&members={}&{fields}", 1 + (a + b) % 7), Some(&rows));
+            prop_assert_eq!(check(chart, &report, &look), Ok(()), "{:?}", chart);
         }
         for chart in [Chart::Matrix, Chart::Load, Chart::Consumers] {
             let drawn = record(chart, &report, &look).0.into_iter();
@@ -116,6 +125,8 @@ proptest! {
             for (topic, letter) in topics.iter().zip(["A", "B"]) {
                 let is_whole = titles.iter().any(|title| title.contains(topic));
                 let has_room = TOPIC_CHARACTER * topic.len() as f64 <= look.width / if chart == Chart::Consumers { 8.0 } else { 4.0 };
+                // The grid of consumers has letters, which its legend names.
+                let has_room = has_room && !(chart == Chart::Consumers && titles.iter().any(|title| title == "partition"));
                 let is_named = titles.iter().any(|title| title == letter || could_be(title, topic));
                 prop_assert!(is_whole || (is_named && !has_room), "{topic} in {chart:?}: {titles:?}");
             }
@@ -144,17 +155,23 @@ fn five_keys_of_eight_characters_are_whole_in_all_three_charts() {
 }
 
 #[test]
-fn above_twenty_keys_each_partition_has_its_count() {
+fn above_twenty_keys_the_names_and_counts_of_each_rail_add_up() {
     let keys: Vec<_> = (0..30).map(|id| format!("customer-{id}@example.org")).collect();
     let report = reported("v1:", Some(&keys.join("\n")));
-    let texts = texts(Chart::Mapping, &report, &Told("").look(Chart::Mapping, 664.0));
-    let counts = texts.iter().filter_map(|(text, _)| text.split_once(" key")?.0.parse::<u32>().ok());
-    let expected = report.load.a.bars.iter().chain(&report.load.b.bars).map(|bar| bar.keys).filter(|keys| *keys > 0);
-    let [mut counts, mut expected]: [Vec<_>; 2] = [counts.collect(), expected.collect()];
-    counts.sort_unstable();
-    expected.sort_unstable();
-    assert_eq!(counts, expected);
-    assert!(key_labels(Chart::Mapping, &report, &Told("").look(Chart::Mapping, 664.0)).is_empty());
+    for (height, pin) in [180, 260, 390, 800].into_iter().flat_map(|height| (0..30).map(move |pin| (height, pin))) {
+        let has_names = height > 180;
+        let told = if has_names { format!("height={height} pin=key:{pin}") } else { format!("height={height}") };
+        let texts = texts(Chart::Mapping, &report, &Told(&told).look(Chart::Mapping, 664.0));
+        let mut sums = [0; 2];
+        for (index, (text, area)) in texts.iter().enumerate() {
+            let count = text.split_once(' ').and_then(|(count, _)| count.parse::<u32>().ok());
+            sums[usize::from(area[0] > 400.0)] +=
+                count.unwrap_or_else(|| keys.iter().any(|key| could_be(text, key)).into());
+            assert_eq!(texts[..index].iter().find(|(_, other)| overlap(area, other)), None, "{text}, {told}");
+        }
+        assert_eq!(sums, [30; 2], "{told}: {texts:?}");
+        assert_eq!(texts.iter().any(|(text, _)| *text == keys[pin]), has_names, "{told}");
+    }
 }
 
 #[test]

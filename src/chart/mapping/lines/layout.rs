@@ -8,6 +8,7 @@
 use alloc::{collections::BTreeSet, string::String, vec::Vec};
 
 use super::{
+    crowded,
     labels::{self, Quota},
     overflow::Overflow,
 };
@@ -156,11 +157,19 @@ pub(super) fn lay_out<'a>(lanes: &mut Lanes, report: &'a Report, states: &States
     }
     let mut overflows = Vec::new();
     let used_lanes: BTreeSet<_> = tree_of(key_lines.iter().flat_map(|line| line.partitions).flatten());
-    let (rows, mut quota) = (Rows::new(lanes, report), Quota::default());
-    for lane in used_lanes {
-        lay_out_lane(lanes, lane, &rows, &mut key_lines, &mut overflows, &mut quota);
-        if !report.mapping.names_keys && lanes.has_room_for_text() {
-            overflows.extend(Side::BOTH.map(|side| count_keys(lanes, lane, side, &key_lines)));
+    if lanes.names_some() {
+        let selected = states.lasting_keys();
+        overflows.extend(used_lanes.iter().map(|&lane| crowded::lay_out_left(lanes, lane, &mut key_lines, &selected)));
+        for lane in used_lanes {
+            overflows.push(crowded::lay_out_right(lanes, lane, &mut key_lines, report, selected.first().copied()));
+        }
+    } else {
+        let (rows, mut quota) = (Rows::new(lanes, report), Quota::default());
+        for lane in used_lanes {
+            lay_out_lane(lanes, lane, &rows, &mut key_lines, &mut overflows, &mut quota);
+            if lanes.is_crowded && lanes.has_room_for_text() {
+                overflows.extend(Side::BOTH.map(|side| count_keys(lanes, lane, side, &key_lines)));
+            }
         }
     }
     for overflow in overflows.iter_mut().filter(|_| report.mapping.names_keys) {
@@ -194,7 +203,7 @@ fn shared_end(key_lines: &[Line], index: usize, side: Side) -> Option<usize> {
 }
 
 /// A row that only counts the keys of a lane.
-fn count_keys(lanes: &Lanes, lane: u32, side: Side, key_lines: &[Line]) -> Overflow {
+pub(super) fn count_keys(lanes: &Lanes, lane: u32, side: Side, key_lines: &[Line]) -> Overflow {
     let mut unnamed = lines_in_lane(key_lines, side, lane);
     // If the topics have different keys, one of them can have several matches.
     let key =
@@ -276,7 +285,7 @@ fn lay_out_lane(
 }
 
 /// The indices of the lines that have an end of their own in a lane, heaviest first.
-fn lines_in_lane(key_lines: &[Line], side: Side, lane: u32) -> Vec<usize> {
+pub(super) fn lines_in_lane(key_lines: &[Line], side: Side, lane: u32) -> Vec<usize> {
     let in_lane = (0..key_lines.len()).filter(|&index| key_lines[index].partitions[side] == Some(lane));
     in_lane.filter(|&index| shared_end(key_lines, index, side).is_none()).collect()
 }

@@ -7,12 +7,14 @@ use crate::{
     chart::{
         Look,
         geometry::{Point, Rect, clamp},
+        key_labels,
         records::{
             MIN_ROOMY_WIDTH, MIN_WIDE_WIDTH, TITLE_HEIGHT,
             fold::{Run, runs},
             polyline::elbow,
             producer::PRODUCER_HEIGHT,
         },
+        scene::Font,
         side::Side,
     },
     report::{Report, records::Lookup},
@@ -23,7 +25,7 @@ use crate::{
 const MAX_LARGE_STORES: usize = 3;
 /// The same limit for a topic's lanes, and for the thin stores of [`Arrangement::PartitionRows`].
 const MAX_PARTITIONS: usize = 9;
-/// The maximum length of a key on a *chip*, the small card of one record.
+/// The length of a key on a *chip*, the small card of one record, unless there is room for more.
 const KEY_CHARS: usize = 9;
 const SHORT_KEY_CHARS: usize = 6;
 /// A narrow chart has short keys below this width.
@@ -40,6 +42,8 @@ mod rows {
     pub const MIN_STORE_WIDTH: f64 = 264.0;
     pub const MAX_STORE_WIDTH: f64 = 350.0;
     pub const STORE_TO_LANE: f64 = 14.0;
+    /// What a lane needs beside a key: its number, and padding.
+    pub const BESIDE_KEY: f64 = 48.0;
     pub const MAX_LANE_WIDTH: f64 = 240.0;
     pub const MAX_LANE_PITCH: f64 = 36.0;
     pub const LANE_GAP: f64 = 4.0;
@@ -62,6 +66,8 @@ mod rows {
 
 /// The dimensions when stores are in columns.
 mod columns {
+    /// What a store needs beside a key: its value, and padding.
+    pub const BESIDE_KEY: f64 = 44.0;
     pub const STORE_GAP: f64 = 4.0;
     pub const COLLAPSED_STORE_WIDTH: f64 = 28.0;
     pub const MAX_STORE_WIDTH: f64 = 400.0;
@@ -109,6 +115,8 @@ pub(super) struct Layout {
     pub output: Rect,
     /// The maximum length of a key in a chip.
     pub max_key_chars: usize,
+    /// The same in a lane.
+    pub lane_key_chars: usize,
 }
 
 impl Layout {
@@ -121,29 +129,41 @@ impl Layout {
         };
         // Each of the narrow and the wide layout shortens keys at the lower end of its range of widths.
         let is_tight = look.width < MIN_WIDTH_FOR_LONG_KEYS || (MIN_WIDE_WIDTH..MIN_ROOMY_WIDTH).contains(&look.width);
+        let key_chars = if is_tight { SHORT_KEY_CHARS } else { KEY_CHARS };
         let mut layout = Self {
             arrangement,
             groups: Grouping::new(report, store_kind, followed, arrangement).groups(),
             producers: [Rect::default(); 2],
             output: Rect::default(),
-            max_key_chars: if is_tight { SHORT_KEY_CHARS } else { KEY_CHARS },
+            max_key_chars: key_chars,
+            lane_key_chars: key_chars,
         };
+        let longest = key_labels::widest(report);
         match arrangement {
-            Arrangement::ConsumerRows => layout.place_rows(look, &rows::PER_CONSUMER),
-            Arrangement::PartitionRows => layout.place_rows(look, &rows::PER_PARTITION),
+            Arrangement::ConsumerRows => layout.place_rows(look, &rows::PER_CONSUMER, longest),
+            Arrangement::PartitionRows => layout.place_rows(look, &rows::PER_PARTITION, longest),
             Arrangement::NarrowColumns => layout.place_columns(look),
         }
         layout
     }
 
     /// Sets every rectangle of the wide layout: the stores from top to bottom, centred, with lanes and a producer on each side.
-    fn place_rows(&mut self, &Look { width, height, .. }: &Look, spacing: &rows::Spacing) {
+    fn place_rows(&mut self, &Look { width, height, .. }: &Look, spacing: &rows::Spacing, longest_key: usize) {
         let producer_width =
             if self.max_key_chars == KEY_CHARS { rows::PRODUCER_WIDTH } else { rows::SHORT_KEY_PRODUCER_WIDTH };
         let store_width = clamp(width * rows::STORE_WIDTH_FRACTION, rows::MIN_STORE_WIDTH, rows::MAX_STORE_WIDTH);
+        let min_lane_width = Font::KEY.width(self.lane_key_chars) + rows::BESIDE_KEY;
+        // A longer key widens the store and both producers, at the expense of the lanes.
+        let spare = width
+            - store_width
+            - 2.0 * (producer_width + rows::STORE_TO_LANE + rows::LANE_TO_PRODUCER + min_lane_width);
+        let extra = Font::KEY.columns_in(spare.max(0.0) / 3.0).min(longest_key.saturating_sub(self.max_key_chars));
+        self.max_key_chars += extra;
+        let [producer_width, store_width] = [producer_width, store_width].map(|width| width + Font::KEY.width(extra));
         let store_x = (width - store_width) / 2.0;
         let lane_width =
             (store_x - producer_width - (rows::STORE_TO_LANE + rows::LANE_TO_PRODUCER)).min(rows::MAX_LANE_WIDTH);
+        self.lane_key_chars += Font::KEY.columns_in((lane_width - min_lane_width).max(0.0));
         let lane_x = [store_x - rows::STORE_TO_LANE - lane_width, store_x + store_width + rows::STORE_TO_LANE];
 
         let row_count = |group: &StoreGroup| {
@@ -199,6 +219,8 @@ impl Layout {
         let available =
             width - ((count - expanded) * columns::COLLAPSED_STORE_WIDTH + columns::STORE_GAP * (count - 1.0));
         let expanded_width = (available / expanded).min(columns::MAX_STORE_WIDTH);
+        let key_room = expanded_width.min(width / 2.0) - columns::BESIDE_KEY;
+        self.max_key_chars = self.max_key_chars.max(Font::KEY.columns_in(key_room.max(0.0)));
         let mut x = (available - expanded_width * expanded) / 2.0;
         for group in &mut self.groups {
             let store_width = if group.stores.is_expanded { expanded_width } else { columns::COLLAPSED_STORE_WIDTH };

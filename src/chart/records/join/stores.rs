@@ -190,12 +190,15 @@ pub(super) fn draw(pen: &mut Pen, frame: &Frame, group: &StoreGroup) {
     let is_involved =
         frame.followed_lookup.routes.iter().any(|route| group.stores.contains(route.store(frame.store_kind())));
     pen.panel(group.rect, Emphasis::active_if(is_involved));
-    draw_title(pen, frame, group);
 
     let arrangement = frame.layout.arrangement;
-    let positions = if group.stores.is_expanded { chip_positions(frame, group).others } else { Vec::new() };
-    let mut hidden = 0;
-    for (position, (index, row)) in other_values(frame, group).into_iter().enumerate() {
+    let mut positions = if group.stores.is_expanded { chip_positions(frame, group).others } else { Vec::new() };
+    let (values, mut hidden) = (other_values(frame, group), 0);
+    // In a column, the count takes the place of the last chip.
+    let is_full_column =
+        arrangement == Arrangement::NarrowColumns && values.len() > positions.len() && positions.len() > 1;
+    let last_place = positions.pop_if(|_| is_full_column);
+    for (position, (index, row)) in values.into_iter().enumerate() {
         let is_still_travelling = frame.value_progress(index) < 1.0;
         if is_still_travelling {
             continue;
@@ -209,13 +212,38 @@ pub(super) fn draw(pen: &mut Pen, frame: &Frame, group: &StoreGroup) {
         pen.chip(rect, Chip::Value, &text);
         pen.make_selectable(rect, row.id);
     }
-    if hidden > 0 {
-        let chips_right = positions.last().map_or(group.rect.x + PARTITION_TITLE_WIDTH, |last| last.right());
-        draw_overflow(pen, frame, group, hidden, chips_right);
+    let (color, labels, rect) = (pen.theme.ink3, &pen.look.labels, group.rect);
+    let more = |template| fill(template, &number::count(hidden, labels));
+    let mut in_title = None;
+    match (arrangement, group.stores.is_expanded) {
+        _ if hidden == 0 => {}
+        (Arrangement::NarrowColumns, false) => {}
+        (_, false) => {
+            let position = (rect.right() - COLLAPSED_COUNT_OFFSET, rect.center_y());
+            pen.text_right(position, Font::LABEL, color, &number::keys(hidden, labels));
+        }
+        (Arrangement::NarrowColumns, true) => match last_place {
+            Some(place) => pen.text_centered(place.center(), Font::LABEL, color, &more(labels.more())),
+            None => in_title = Some(more(labels.more())),
+        },
+        (Arrangement::ConsumerRows, true) => {
+            let position = (rect.x + CARD_PADDING, rect.y + CONSUMER_OVERFLOW_Y);
+            pen.text_left(position, Font::LABEL, color, &more(labels.more_values()));
+        }
+        (Arrangement::PartitionRows, true) => {
+            let x = positions.last().map_or(rect.x + PARTITION_TITLE_WIDTH, |last| last.right()) + OVERFLOW_GAP;
+            // After a miss, the store that has the value may need this place for its note.
+            let has_note = !frame.followed_lookup.hit && frame.has_followed_value(group);
+            if !has_note || x + VALUE_NOTE_WIDTH - CARD_PADDING <= chip_positions(frame, group).value.x {
+                pen.text_left((x, rect.center_y()), Font::LABEL, color, &more(labels.more()));
+            }
+        }
     }
+    draw_title(pen, frame, group, in_title.as_deref());
 }
 
-fn draw_title(pen: &mut Pen, frame: &Frame, StoreGroup { stores, rect, .. }: &StoreGroup) {
+/// In a column that has no other place for it, the count `more` follows the title.
+fn draw_title(pen: &mut Pen, frame: &Frame, StoreGroup { stores, rect, .. }: &StoreGroup, more: Option<&str>) {
     let labels = &pen.look.labels;
     let title = match frame.store_kind() {
         Store::Partition => stores.label(labels.store(), labels.store_range()),
@@ -225,7 +253,13 @@ fn draw_title(pen: &mut Pen, frame: &Frame, StoreGroup { stores, rect, .. }: &St
     let left = rect.x + CARD_PADDING;
     match frame.layout.arrangement {
         Arrangement::NarrowColumns if stores.is_expanded => {
-            pen.text_centered((rect.center_x(), rect.y + COLUMN_TITLE_Y), font, color, &title);
+            let width = |more: &str| Font::LABEL.text_width(more) + CHIP_MARGIN;
+            let (more, y) =
+                (more.filter(|more| font.words_fit(&title, rect.width - width(more))), rect.y + COLUMN_TITLE_Y);
+            pen.text_centered((rect.center_x() - more.map_or(0.0, width) / 2.0, y), font, color, &title);
+            if let Some(more) = more {
+                pen.text_right((rect.right() - CHIP_MARGIN, y), Font::LABEL, pen.theme.ink3, more);
+            }
         }
         Arrangement::NarrowColumns if stores.numbers.len() == 1 => {
             pen.text_centered(rect.center(), font, color, &stores.range_text());
@@ -236,39 +270,6 @@ fn draw_title(pen: &mut Pen, frame: &Frame, StoreGroup { stores, rect, .. }: &St
         }
         Arrangement::ConsumerRows | Arrangement::PartitionRows => {
             pen.text_left((left, rect.center_y()), font, color, &title);
-        }
-    }
-}
-
-/// Shows the number of values that have no chip, except in the narrow layout.
-fn draw_overflow(pen: &mut Pen, frame: &Frame, group: &StoreGroup, hidden: u32, chips_right: f64) {
-    let (color, labels, rect) = (pen.theme.ink3, &pen.look.labels, group.rect);
-    let count = number::count(hidden, labels);
-    match frame.layout.arrangement {
-        Arrangement::NarrowColumns => {}
-        Arrangement::ConsumerRows | Arrangement::PartitionRows if !group.stores.is_expanded => {
-            pen.text_right(
-                (rect.right() - COLLAPSED_COUNT_OFFSET, rect.center_y()),
-                Font::LABEL,
-                color,
-                &number::keys(hidden, labels),
-            );
-        }
-        Arrangement::ConsumerRows => {
-            let position = (rect.x + CARD_PADDING, rect.y + CONSUMER_OVERFLOW_Y);
-            pen.text_left(position, Font::LABEL, color, &fill(labels.more_values(), &count));
-        }
-        Arrangement::PartitionRows => {
-            // After a miss, the store that has the value shows `value is here` in this place.
-            let has_value_note = !frame.followed_lookup.hit && frame.has_followed_value(group);
-            if !has_value_note {
-                pen.text_left(
-                    (chips_right + OVERFLOW_GAP, rect.center_y()),
-                    Font::LABEL,
-                    color,
-                    &fill(labels.more(), &count),
-                );
-            }
         }
     }
 }

@@ -161,8 +161,11 @@ impl<'a> Queues<'a> {
         let note_position = (rect.right() - CARD_PADDING, rect.center_y());
         let new_label = if rollout == Rollout::NewTopic { labels.new_topic() } else { labels.new_partition() };
         if !partitions.is_expanded {
-            let note =
-                if *is_new { new_label.into() } else { fill(labels.unread(), &number::count(self.lag(lane), labels)) };
+            let note = if *is_new {
+                new_label.into()
+            } else {
+                fill(labels.unread(), &number::count(self.unread(lane, self.replay.current_turn() as u64), labels))
+            };
             let text = format!("{} · {note}", partitions.partitions_label(labels));
             return pen.text_right(note_position, Font::LABEL, theme.ink3, &text);
         }
@@ -176,19 +179,19 @@ impl<'a> Queues<'a> {
         self.draw_backlog(pen, lane);
     }
 
-    /// The number of unread records in a lane when the change starts.
-    fn lag(&self, lane: &Lane) -> u64 {
+    /// The number of unread records in a lane after a turn.
+    fn unread(&self, lane: &Lane, turn: u64) -> u64 {
         if lane.is_new {
             return 0;
         }
         let lags =
             lane.partitions.numbers.iter().filter_map(|partition| self.replay.resize.lag.get(*partition as usize));
-        lags.copied().fold(0, u64::saturating_add)
+        lags.map(|lag| lag.saturating_sub(turn)).fold(0, u64::saturating_add)
     }
 
     /// Fills the slots that the followed key leaves free, by cycling through the partition's other keys.
     fn draw_backlog(&self, pen: &mut Pen, lane: &Lane) {
-        let lag = self.lag(lane);
+        let lag = self.unread(lane, 0);
         let keys_in_lane = self.replay.resize.others.iter().filter(|key| {
             let [route_before_change, _] = &key.routes;
             route_before_change.partition == lane.partitions.first()
@@ -209,7 +212,7 @@ impl<'a> Queues<'a> {
                 .and_then(|key| key_labels::label(self.replay.report, &key.key, chip_columns(slot.width)))
                 .unwrap_or_default();
             let is_read = self.replay.current_turn() >= turn as f64;
-            pen.chip(slot, if is_read { Chip::Faded } else { Chip::Value }, &text);
+            pen.chip(slot, if is_read { Chip::Read } else { Chip::Value }, &text);
             pen.make_selectable(slot, key.and_then(|key| key.id));
         }
     }

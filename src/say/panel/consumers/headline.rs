@@ -176,9 +176,12 @@ fn co_location_cause(voice: &Voice) -> Text {
     let assignor_splits_partition_numbers = group.co_located_partitions() < group.common_partitions();
     let split_keys = group.keys_with_consumers() - group.co_located_keys();
     let split_by_assignor = group.lined_up_parted;
-    if split_keys > split_by_assignor {
+    if split_keys > split_by_assignor && split_by_assignor > 0 {
+        let values = values![all = split_keys, n = split_keys - split_by_assignor, m = split_by_assignor];
+        voice.message_with("say.consumers.twoCauses", &values)
+    } else if split_keys > split_by_assignor {
         // Some split keys have different partition numbers in the two topics, which is not the assignor's fault.
-        let (split, mismatched) = (split_keys - split_by_assignor, voice.report.alignment.mismatched_keys());
+        let (split, mismatched) = (split_keys, voice.report.alignment.mismatched_keys());
         let id = if split < mismatched { "say.consumers.apart.some" } else { "say.consumers.apart" };
         voice.plural_message(id, &values![n = split, m = mismatched], split)
     } else if assignor_splits_partition_numbers {
