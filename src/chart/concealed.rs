@@ -149,7 +149,13 @@ fn redis_keys(pen: &Pen, report: &Report) -> Column {
 /// Draws the items that fit, centred in `area`, and counts the others in the last row.
 fn draw_column(pen: &mut Pen, column: &Column, title: &str, area: Rect, gap: f64, is_last: bool) {
     let (theme, labels) = (pen.theme, &pen.look.labels);
-    let max_rows = ((area.height / MIN_ROW_HEIGHT) as usize).max(1);
+    let is_crowded = |item: &Item| {
+        let share_width = item.share.map_or(0.0, |share| Font::STRONG.text_width(&number::percent(share, labels)));
+        item.share.is_some() && Font::KEY.text_width(&item.name) + share_width + PADDING > area.width
+    };
+    let has_two_lines = column.items.iter().any(is_crowded);
+    let min_height = if has_two_lines { 2.0 * LINE_HEIGHT + ROW_GAP } else { MIN_ROW_HEIGHT };
+    let max_rows = ((area.height / min_height) as usize).max(1);
     let is_complete = column.count as usize <= max_rows.min(column.items.len());
     let items = &column.items[..column.items.len().min(if is_complete { max_rows } else { max_rows - 1 })];
     let rows = (items.len() + usize::from(!is_complete)).max(1) as f64;
@@ -159,11 +165,6 @@ fn draw_column(pen: &mut Pen, column: &Column, title: &str, area: Rect, gap: f64
 
     let (x, anchor) = if is_last { (area.right(), Anchor::End) } else { (area.x, Anchor::Start) };
     pen.text((x, top - TITLE_HEIGHT / 2.0), anchor, Font::STRONG, theme.ink, title);
-    let is_crowded = |item: &Item| {
-        let share_width = item.share.map_or(0.0, |share| Font::STRONG.text_width(&number::percent(share, labels)));
-        item.share.is_some() && Font::KEY.text_width(&item.name) + share_width + PADDING > area.width
-    };
-    let has_two_lines = row(0).height >= 2.0 * LINE_HEIGHT && items.iter().any(is_crowded);
     for (index, item) in items.iter().enumerate() {
         let rect = row(index);
         draw_item(pen, item, rect, column, has_two_lines);

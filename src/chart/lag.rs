@@ -15,16 +15,16 @@ use alloc::{
     vec::Vec,
 };
 
-use core::ops::Range;
-
 use super::{
     geometry::{Point, Rect},
     number,
     pen::Pen,
+    placement::Space,
     plot::{Axis, Plot, Series},
     scene::Font,
 };
 use crate::{
+    order::OrderBy,
     report::{
         Report,
         plan::lag::{LagPhase, LagReport, sum},
@@ -156,6 +156,7 @@ pub(super) fn compose_flow(pen: &mut Pen, report: &Report, time: f64) -> Option<
     let (area, max_rate) = (plot.area(), max(&phase.rates));
     let mut column = Rect { width: area.width / columns, ..area };
     let numbers_fit = column.width >= Font::LABEL.text_width(&partition_count.to_string()) + GAP;
+    let mut consumers = Vec::new();
     // Each consumer's partitions get adjacent columns.
     for partitions in &phase.consumers {
         let left = column.x;
@@ -176,24 +177,38 @@ pub(super) fn compose_flow(pen: &mut Pen, report: &Report, time: f64) -> Option<
         }
         let has_columns = column.x > left;
         if has_columns {
-            draw_consumer(pen, phase, partitions, left..column.x, area.bottom() + CONSUMER_BOX_OFFSET);
+            let rect = Rect::new(
+                left + GAP / 2.0,
+                area.bottom() + CONSUMER_BOX_OFFSET,
+                column.x - left - GAP,
+                CONSUMER_BOX_HEIGHT,
+            );
+            consumers.push((rect, sum(&phase.rates, partitions)));
         }
     }
+    draw_consumers(pen, phase, consumers);
     Some(())
 }
 
-/// Draws the box of the consumer of `partitions` below their columns, with its utilization if that fits.
-fn draw_consumer(pen: &mut Pen, phase: &LagPhase, partitions: &[u32], columns_x: Range<f64>, top: f64) {
-    let theme = pen.theme;
-    let (left, right) = (columns_x.start, columns_x.end);
-    let rate = sum(&phase.rates, partitions);
-    let (background, color) =
-        if phase.exceeds_capacity(rate) { (theme.off, theme.text_on_off) } else { (theme.on_mid, theme.ink) };
-    let rect = Rect::new(left + GAP / 2.0, top, right - left - GAP, CONSUMER_BOX_HEIGHT);
-    pen.fill_rect(rect, background);
-    let utilization = number::percent(rate / phase.capacity, &pen.look.labels);
-    if Font::STRONG.text_width(&utilization) + GAP <= rect.width {
-        pen.text_centered((left.midpoint(right), rect.center_y()), Font::STRONG, color, &utilization);
+/// Draws each consumer's box, with the utilization of its rate if that fits. The most overloaded one widens its box to fit.
+fn draw_consumers(pen: &mut Pen, phase: &LagPhase, mut consumers: Vec<(Rect, f64)>) {
+    let (theme, mut space) = (pen.theme, Space::new(Rect::new(0.0, 0.0, pen.look.width, pen.look.height)));
+    let colors =
+        |rate| if phase.exceeds_capacity(rate) { (theme.off, theme.text_on_off) } else { (theme.on_mid, theme.ink) };
+    for &(rect, rate) in &consumers {
+        pen.fill_rect(rect, colors(rate).0);
+    }
+    consumers.order_by(|one, other| other.1.total_cmp(&one.1));
+    for (rank, (rect, rate)) in consumers.into_iter().enumerate() {
+        let (text, (background, color)) = (number::percent(rate / phase.capacity, &pen.look.labels), colors(rate));
+        let place = space.line_at(rect.center(), Font::STRONG.text_width(&text) + GAP);
+        let fits = place.width <= rect.width;
+        if (fits || (rank == 0 && phase.exceeds_capacity(rate))) && space.claim([place]).is_some() {
+            if !fits {
+                pen.fill_rect(place.outset(GAP), background);
+            }
+            pen.text_centered(place.center(), Font::STRONG, color, &text);
+        }
     }
 }
 

@@ -27,7 +27,12 @@ async function walk(page, link, advance) {
   await show(page, link);
   while (!(await page.locator('.lesson .end').isVisible())) {
     pages.push((await linkOf(page)).replace('&view=present', ''));
-    expect.soft(await overflowing(page, '.prompt, .outcome, .instead'), pages.at(-1)).toEqual([]);
+    expect
+      .soft(
+        await overflowing(page, 'html, .prompt, .outcome, .drawn > :not([inert]) .instead, .stage-controls'),
+        pages.at(-1),
+      )
+      .toEqual([]);
     await advance(page);
     await settled(page);
   }
@@ -74,8 +79,8 @@ test('every optional tab continues to the why, by either way', { tag: '@full' },
 test('a typed name continues to the why', async ({ page }) => {
   const answer = 'v1:lesson=partitions&lesson.guess=0';
   await page.goto(`/#${answer}`);
-  for (const keys of [[], ['PageDown'], ['Enter', 'ArrowRight'], ['Escape', 'Space']]) {
-    await page.locator('.typed input').fill('budi');
+  for (const keys of [[], ['PageDown'], ['Enter', 'PageDown'], ['Escape', 'Space']]) {
+    await page.getByLabel('Your name').fill('budi');
     await settled(page);
     for (const key of keys) await page.keyboard.press(key);
     if (keys.length === 0) await byButton(page);
@@ -139,12 +144,13 @@ test('a solved puzzle and a typed name are kept, until the lesson starts over', 
   await expect(page.getByText('Solved.')).toBeVisible();
 
   await show(page, 'v1:lesson=partitions&lesson.guess=2');
-  await page.locator('.typed input').fill('budi');
+  await page.getByLabel('Your name').fill('budi');
+  await page.keyboard.press('Enter');
   await settled(page);
   await byButton(page);
   await expect(page.locator('.told')).toBeVisible();
   await page.keyboard.press('PageUp');
-  await expect(page.locator('.typed input')).toHaveValue('budi');
+  await expect(page.locator('.queues')).toContainText('budi');
 
   await jump('13');
   await expect(page.locator('.lesson .end')).toContainText('Your guess');
@@ -181,16 +187,16 @@ test('the recap counts right guesses and marks missed ones, and Lessons resumes 
   for (const step of [3, 6])
     await show(page, `v1:lesson=partitions&lesson.steps=3,6&lesson.step=${step}&lesson.guess=1&lesson.choice=1`);
   await page.locator('[data-do="jump"]').selectOption('13');
-  await expect(page.locator('.score')).toHaveText('Right guesses: 1 of 2.');
+  await expect(page.locator('.score')).toContainText('Right guesses: 1 of 2.');
   await expect(page.locator('.end li').filter({ has: page.locator('.missed') })).toHaveText(/co-partitioned/);
   await expect(page.locator('.end')).not.toContainText('How many');
   await page.getByRole('button', { name: 'Try your own keys' }).click();
   await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.locator('.score')).toHaveText('Right guesses: 1 of 2.');
+  await expect(page.locator('.score')).toContainText('Right guesses: 1 of 2.');
   await show(page, 'v1:lesson=sizing&lesson.step=1');
   await page.locator('[data-guess]').first().click();
   await show(page, 'v1:lesson=partitions&lesson.steps=3,6&lesson.step=13');
-  await expect(page.locator('.score')).toHaveText('Right guesses: 1 of 2.');
+  await expect(page.locator('.score')).toContainText('Right guesses: 1 of 2.');
 });
 
 test('the editor copies a running lesson, keeps the chart of its fix, and restores a question', async ({ page }) => {

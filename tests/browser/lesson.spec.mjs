@@ -69,7 +69,7 @@ for (const lang of ["en", "id"]) {
       expect(found).toContain(false);
       await expect(page.locator(".end li")).toHaveCount(lessons[name].length);
       await press(page, "PageUp");
-      await expect(page.locator(".told")).toBeVisible();
+      await expect(page.locator(".told, [data-solved]")).toBeVisible();
     });
   }
 
@@ -126,6 +126,8 @@ for (const [width, height, view] of [[390, 664, ""], [1920, 1080, "&view=present
       await expect(page.locator(".outcome h2")).toBeInViewport({ ratio: 0.99 });
       await settled(page);
       await expect(page.locator('canvas[data-chart="concealed"]')).toBeHidden();
+      // The queues bring their own buttons into the card.
+      if (await page.locator(".queues").isVisible()) before.splice(1, 2, expect.anything(), expect.anything());
       expect(await layout(page), `${name} ${index + 1}`).toEqual(before);
       if (await page.locator("[data-answer]").count()) continue;
       await press(page, "PageDown");
@@ -164,9 +166,9 @@ test("the chart runs a wrong guess first, and the rule and the mark wait for the
 test("the recap has each guess, leads back to its step, and opens the key input", async ({ page }) => {
   await open(page, place("six-against-eight", 3, "en"));
   await press(page, "2");
-  for (const name of ["Why?", "Fix it", "Finish"]) await page.getByRole("button", { name }).click();
+  for (const name of ["Why?", "Your turn", "Show me", "Finish"]) await page.getByRole("button", { name }).click();
   await expect(page.locator(".end li").last()).toContainText("The fix. Set partitioner=");
-  await expect(page.locator(".end li").last()).toContainText("Missed. Your guess: 4 to 6");
+  await expect(page.locator(".end li").last()).toContainText("Your guess: 4 to 6. Answer: 0 to 3");
   await axe(page, "co-partition");
   await page.getByRole("button", { name: "The partitioners must match too." }).click();
   await expect(page.getByRole("button", { name: "4 to 6 Your guess" })).toBeVisible();
@@ -227,16 +229,6 @@ test("what a step shows stands in the address, and Back and a reload lead there"
   await expect(page.locator("header h1")).toBeVisible();
   await page.goBack();
   await expect(page.locator(".outcome h2")).toHaveText("Only 1 of 10 keys has matching partitions.");
-});
-
-test("people can put their own name in as the key", async ({ page }) => {
-  await open(page, place("partitions", 1, "en"));
-  await press(page, "3");
-  await page.getByLabel("Your name as the key").pressSequentially("Siti, 7 & <b>");
-  await expect(page.locator(".outcome h2")).toContainText("Siti, 7 & <b> goes to partition");
-  await expect(page.locator(".drawn .route-steps")).toContainText("S53i69t74i69");
-  await expect(page.getByLabel("Your name as the key")).toBeFocused();
-  await expect(page.locator("[data-correct]")).toHaveCount(1);
 });
 
 test("to a room everything is large, and only what belongs there", { tag: "@full" }, async ({ page }) => {
@@ -383,7 +375,7 @@ test("in an article a lesson asks in its place, and leaves the page its keys", a
   await open(page, "/post.html");
   const height = () => page.locator("#after").evaluate((after) => after.offsetTop);
   const before = await height();
-  for (const title of ["The key chooses", "Each alert", "How many of"]) {
+  for (const title of ["The key chooses", "Each notification", "How many of"]) {
     await page.locator(".ways .first").click();
     await expect(page.locator(".ask h2")).toContainText(title);
   }

@@ -68,12 +68,12 @@ for (const lang of ['en', 'id'])
 
       const seen = [];
       while (!(await page.locator('.lesson .end').isVisible())) {
-        seen.push(...(await page.locator('.intro h2, .told, .held b').allTextContents()));
+        seen.push(...(await page.locator('.intro h2, .told, .held b, [data-solved]').allTextContents()));
         const overflows = await page
           .locator('.prompt, .outcome')
           .evaluateAll((parts) => parts.map((part) => part.scrollHeight - part.clientHeight));
         expect(Math.max(...overflows), seen.at(-1)).toBeLessThanOrEqual(1);
-        const next = page.locator('[data-guess="2"]:enabled, .ways .first');
+        const next = page.locator('[data-guess="2"]:enabled, .ways .first, .ways [data-do="main"]');
         await expect(next).toBeInViewport({ ratio: 0.99 });
         await next.click();
         await settled(page);
@@ -91,7 +91,7 @@ for (const lang of ['en', 'id'])
           ...intros.map((intro) => said.intros[intro].title),
           '2',
           said.steps[id].why,
-          said.steps[id].fix ?? [],
+          said.steps[id].task?.solved ?? said.steps[id].fix ?? [],
         ].flat();
       });
       expect(seen).toEqual(expected.map((text) => expect.stringContaining(longestPart(text))));
@@ -128,21 +128,22 @@ for (const [minutes, steps] of Object.entries({ ...read('lessons').schedules.par
       }
       const count = steps ? steps.split(',').length : 12;
       await expect(page.locator('.end li')).toHaveCount(count);
-      await expect(page.locator('.end')).toContainText('That is called co-partitioned.');
+      await expect(page.locator('.end')).toContainText('co-partitioned');
       for (const expected of pages.reverse()) {
         await press('PageUp');
         expect(await shown()).toBe(expected);
       }
 
-      await page.locator('.presenter-bar select').selectOption('6');
+      await page.locator('.presenter-bar select').selectOption('3');
       await settled(page);
       const counter = await page.locator('.presenter-bar b').textContent();
-      expect(counter).toBe(`Step ${steps ? steps.split(',').indexOf('6') + 1 : 6} of ${count}`);
+      expect(counter).toBe(`Step ${steps ? steps.split(',').indexOf('3') + 1 : 3} of ${count}`);
+      const title = await page.locator('.ask h2').textContent();
       await press('q');
       const phone = await context.newPage();
       await phone.goto(await scan(page));
       await expect(phone.locator('.count')).toHaveText(counter);
-      await expect(phone.locator('.ask h2')).toContainText('rely on most traffic');
+      await expect(phone.locator('.ask h2')).toHaveText(title);
     },
   );
 
@@ -201,12 +202,12 @@ test('on loopback the join slide says what to do, and a jump shows the introduct
   await steps.selectOption('7');
   await expect(page.locator('.intro h2')).toHaveText('A shop with one big city');
   await steps.selectOption('8');
-  await expect(page.locator('.lead')).toContainText('Salting');
+  await expect(page.locator('.ask .lead')).toContainText('Salting');
   await axe(page, 'co-partition');
   await page.keyboard.press('q');
   await expect(page.locator('.join-slide')).toBeVisible();
   await page.keyboard.press('q');
-  await expect(page.locator('.lead')).toContainText('Salting');
+  await expect(page.locator('.ask .lead')).toContainText('Salting');
 });
 
 test("the room's address is that of a physical interface", () => {

@@ -21,7 +21,7 @@ function opened(step, link) {
   return { chart };
 }
 
-const changesOf = (step) => open(step).states.map(({ change }) => change);
+const changesOf = (step) => open(step).states.flatMap(({ change }) => (change < 0 ? [] : change));
 const guessLink = (step, guess) => linkOf({ ...placeIn('v1:'), ...guessed(step, guess) }, 'v1:', 'v1:');
 
 /** Whether the lag is growing, draining or absent at the second that the chart opens on. */

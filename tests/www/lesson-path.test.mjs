@@ -68,7 +68,7 @@ const { steps } = courses.get('partitions');
 test('an optional tab continues to the why, and goes back to the answer', () => {
   for (const step of steps) {
     const shown = open(step, 'v1:lesson.guess=0');
-    for (const current of shown.states.filter((state) => !shown.path.includes(state))) {
+    for (const current of shown.states.filter((state) => !state.page && !shown.path.includes(state))) {
       assert.deepEqual(forward(step, { ...shown, current }), { change: step.why.change, page: 'why' });
       assert.deepEqual(backward(step, { ...shown, current }, false), { change: step.proof, page: '' });
     }

@@ -27,7 +27,7 @@ export const languages = ['en', 'id'].map((lang) => {
       const { sentence, charts } = view.say(language);
       return { ...sentence, sign: view.caption(language).sign, hasChart: charts.length > 0 };
     });
-  const offers = { title: (client) => language.title(client) };
+  const offers = { title: (client) => language.title(client), assignorNames: new Map() };
   const engine = { words, evaluate, describe, choices: choices(), offers };
   return {
     lang,

@@ -101,7 +101,7 @@ test("a place of the report is its own and nothing inherited", () => {
 });
 
 test("a link holds the place, and the scenario of the step beside it", () => {
-  const place = { lesson: "partitions", steps: "", step: 3, guess: 2, choice: null, change: 1, page: "", inRoom: false, presents: true, own: "" };
+  const place = { lesson: "partitions", steps: "", step: 3, guess: 2, choice: null, change: 1, page: "", values: "", inRoom: false, presents: true, own: "" };
   const link = linkOf(place, "v1:b=7", "v1:lang=id&theme=dark&a=3");
   assert.equal(link, "v1:lesson=partitions&lesson.step=3&lesson.guess=2&lesson.change=1&view=present&b=7&lang=id&theme=dark");
   assert.deepEqual(placeIn(link), place);
@@ -172,7 +172,7 @@ test("the cycle has the numbers of the report", () => {
 
 test("step 3 offers no state that answers step 4, but a released link still opens it", () => {
   const step = english.courses.get("partitions").steps[2];
-  const counts = (link) => english.open(step, link).states.map((state) => work(state.link).settings.b.partitions);
+  const counts = (link) => english.open(step, link).states.filter(({ change }) => change >= 0).map((state) => work(state.link).settings.b.partitions);
   assert.deepEqual(counts("v1:"), [8, 8, 7, 8]);
   assert.deepEqual(counts("v1:lesson.guess=1&lesson.change=2&b=6"), [8, 8, 7, 8, 6]);
 });
@@ -191,7 +191,7 @@ test("a suggested question about load names its topic", () => {
 test("each button names its change", () => {
   const { open, courses } = english;
   const steps = courses.get("partitions").steps;
-  assert.equal(open(steps[2]).states[2].label, "7 partitions");
+  assert.equal(open(steps[2]).states.find(({ change }) => change === 1).label, "7 partitions");
   assert.equal(open(ownStep({ link: "v1:", changes: ["b=7"] })).states[1].label, "notifications: 7 partitions");
   for (const step of [...steps, ...courses.get("sizing").steps])
     for (const { label } of open(step).states) assert.match(label, /^[^=]*[a-z][^=]*$/);
@@ -226,7 +226,7 @@ function revealed(step, change = step.proof) {
 test("the chart and headline of every built-in reveal are about its question", () => {
   const steps = ["partitions", "sizing"].flatMap((name) => english.courses.get(name).steps);
   assert.deepEqual(steps.map((step) => revealed(step).text), [
-    "trace: The key is scrambled into a number, its hash: 1,240,250,130. Dividing by 6 leaves 0.",
+    "trace: The 3 records of BBCA are together in partition 0.",
     "load: The busiest gets 54%: three busy keys collide.",
     "mapping: Only 1 of 10 keys has matching partitions.",
     "mapping: With 6, the same as the first topic, all 10 keys match.",
@@ -237,7 +237,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
     "change: 501 of 1,000 keys move. Each partition splits, like 5 into 5 and 11.",
-    "redis: No. They are in slots 9301 and 7647, so it is refused.",
+    "redis: No. They are in slots 9301 and 7647, so it fails with CROSSSLOT.",
     "plan: No. Here the busiest consumer goes from 60% to 76%.",
     "lag: No. Lag grows by 216 records/s.",
     "lag: New records spread out at once, and the old ones drain gradually.",

@@ -237,10 +237,13 @@ export function actionsOf(controller) {
       const own = text ? [linkField('lesson.text', text)] : [];
       controller.showLesson([`${EMPTY}${linkField('lesson', name)}`, ...own, ...preferences].join('&'));
     },
-    /** Returns to the lesson that was open last, or else starts the main one. */
+    /** Returns to the lesson that was open last, or else starts the 20-minute one. */
     resumeLesson() {
       const place = splitLink(withoutFields(store.lastLesson, PREFERENCES)).filter((field) => field !== 'view=present');
-      const fields = [...(place.length > 0 ? place : ['lesson=partitions']), ...pickFields(store.asked(), PREFERENCES)];
+      const fields = [
+        ...(place.length > 0 ? place : ['lesson=partitions', 'lesson.steps=1,3,4,7,12']),
+        ...pickFields(store.asked(), PREFERENCES),
+      ];
       controller.showLesson(EMPTY + fields.join('&'));
     },
     /** Opens a pasted link or figure. @param {import('../base/link.js').Found} found @param {import('../state/scenario.js').Figure | null} figure */

@@ -42,9 +42,8 @@ export class Attempts {
     this.#lesson.stage.update(puzzle({ ...now, tries: this.#tries, solution }));
   }
 
-  /** Takes what a field is set to, if it is one of the puzzle. @param {HTMLInputElement} field */
-  set(field) {
-    const setting = this.#now?.step.puzzle.settings[Number(field.dataset?.set ?? -1)];
-    if (setting && this.#now) this.#lesson.try(changed(this.#now.link, setting, field.value));
+  /** @param {number} index of the setting @param {string} value */
+  set(index, value) {
+    if (this.#now) this.#lesson.try(changed(this.#now.link, this.#now.step.puzzle.settings[index], value));
   }
 }

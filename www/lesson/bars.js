@@ -74,7 +74,7 @@ export function presenterBar(now, choices) {
     { class: 'presenter-bar' },
     stepMenu(now, el('b', {}, stepCount(now))),
     button('back', { class: 'quiet' }, ...hint('←', 'lesson.back')),
-    button('next', { class: 'quiet' }, ...hint('→', 'lesson.advance')),
+    button('next', { class: 'quiet', hidden: now.place.step >= recapOf(now.course) }, ...hint('→', 'lesson.advance')),
     el('span', { hidden: choices === 0 }, ...hint(`1–${Math.min(choices, 9)}`, 'lesson.select')),
     el('span', {}, ...hint('B', 'lesson.blank')),
     button('join', { class: 'quiet' }, ...hint('Q', 'lesson.join')),

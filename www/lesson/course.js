@@ -6,7 +6,7 @@ import { panelsOf } from './values.js';
 
 /** @typedef {{set: import('./place.js').Fields, type: string | null, text: string}} Change fields that are set together, or one that a person types */
 /** @typedef {{title: string, text: string}} Intro */
-/** @typedef {{text: string, change: number}} Explanation a text, and the change whose chart it is about */
+/** @typedef {{text: string, change: number, task?: string}} Explanation a text, the change whose chart it is about, and for a fix the task that leads to it */
 /**
  * @typedef {object} Step
  * @property {Intro[]} intros the terms that it needs; an earlier step may have the same
@@ -31,7 +31,9 @@ import { panelsOf } from './values.js';
  * @property {number} [cycle] the change that shows the cycle of remainders instead of a chart
  * @property {Record<number, string>} [headlines] by change, where the engine's does not explain it
  * @property {boolean} [revised] whether its options differ from those of released links
- * @property {number} [retired] a change that only released links lead to
+ * @property {number[]} [retired] the changes that only released links lead to
+ * @property {import('./task.js').Task} [task] that of a built-in step
+ * @property {string} [sends] a second key that the student can send to the queues, which replace the answer's chart
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
 /**
@@ -91,7 +93,8 @@ export function coursesOf(all, said) {
     const intros = (opening ?? does.intros ?? []).map((/** @type {string} */ id) => said.intros[id]);
     const [why, fix] = ['why', 'fix'].map((part) => ({ text: says[part], change: does[part] }));
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
-    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
+    const task = does.task && { ...does.task, ...says.task, nameOf: (/** @type {string} */ value) => says.task.options?.[value] ?? value, solved: () => says.task.solved };
+    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, task, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
     const { goals: says, unmet, goalsWith, why, hint, caution, settings, ...texts } = said.puzzles[name];
@@ -111,7 +114,7 @@ export const textIn = (given) => [given, given?.text].find((text) => typeof text
 export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [], intro, why, fix }) {
   const changeNumber = (/** @type {unknown} */ given, least = 0) => Math.min(Math.max(Math.trunc(Number(given)) || 0, least), changes.length);
   /** Older files may have these fields with any value. @param {any} given @param {number} usual @returns {Explanation | null} */
-  const explanation = (given, usual) => (textIn(given) ? { text: textIn(given), change: changeNumber(given.change) || usual } : null);
+  const explanation = (given, usual) => (textIn(given) ? { text: textIn(given), change: changeNumber(given.change) || usual, ...(textIn(given.task) && { task: textIn(given.task) }) } : null);
   return {
     intros: textIn(intro) ? [{ title: textIn(intro.title), text: textIn(intro) }] : [],
     why: explanation(why, changeNumber(proof, changeNumber(bet))),

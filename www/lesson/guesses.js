@@ -2,17 +2,20 @@
 
 const KEY = 'copartition-guesses';
 
-/** @returns {Record<string, Record<number, number>>} by lesson */
+/** @returns {Record<string, Record<string, number>>} by lesson */
 const readAll = () => JSON.parse(sessionStorage.getItem(KEY) ?? '{}');
 
-/** A puzzle's entry, once it was solved. */
-export const SOLVED = 1;
+/** The entry of a puzzle or a task, once it was solved, or its solution was shown first. */
+export const [SOLVED, SHOWN] = [1, 2];
+
+/** Where a task's entry is, beside its step's guess. @param {number} step */
+export const taskOf = (step) => `task${step}`;
 
 export class Guesses {
   #isStored;
-  /** @type {Record<number, number>} */
+  /** @type {Record<string, number>} */
   #byStep = {};
-  /** A puzzle's settings or a typed name by step, which are not stored. @type {Map<number, {change: number, scenario: string}>} */
+  /** A puzzle's scenario by step, which is not stored. @type {Map<number, string>} */
   entered = new Map();
 
   /** @param {string} lesson identifies it @param {boolean} isStored */
@@ -27,12 +30,12 @@ export class Guesses {
     }
   }
 
-  /** 0 if there was none. @param {number} step */
+  /** 0 if there was none. @param {number | string} step */
   get(step) {
     return this.#byStep[step] ?? 0;
   }
 
-  /** @param {number} step @param {number} guess */
+  /** @param {number | string} step @param {number} guess */
   set(step, guess) {
     this.#store({ ...this.#byStep, [step]: guess });
   }
@@ -42,7 +45,7 @@ export class Guesses {
     this.#store({});
   }
 
-  /** @param {Record<number, number>} byStep */
+  /** @param {Record<string, number>} byStep */
   #store(byStep) {
     this.#byStep = byStep;
     try {

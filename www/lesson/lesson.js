@@ -4,7 +4,7 @@
 
 import { capabilitiesOf } from '../base/capabilities.js';
 import { choices } from '../base/engine.js';
-import { linkField, valueOf } from '../base/fields.js';
+import { valueOf } from '../base/fields.js';
 import { style } from '../base/files.js';
 import { toFragment } from '../base/link.js';
 import { FIRST_ROWS, Session } from '../base/session.js';
@@ -19,17 +19,18 @@ import { header, presenterBar } from './bars.js';
 import { publicAddress } from './code.js';
 import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
 import { replaceDraft } from './draft.js';
-import { Guesses, SOLVED } from './guesses.js';
+import { Guesses, SHOWN, SOLVED, taskOf } from './guesses.js';
 import { Handout } from './handout.js';
 import { backward, forward, lastPage } from './moves.js';
 import { recap, refusal } from './pages.js';
 import { ASKING, START, guessed, linkOf, placeIn } from './place.js';
 import { isSolved } from './puzzle.js';
-import { question } from './question.js';
+import { outcome, question } from './question.js';
+import { MAX_SENT } from './queues.js';
 import { Remote } from './remote.js';
 import { introduces, recapOf, selected, stepBeside } from './selection.js';
 import { Stage } from './stage.js';
-import { evaluateStep } from './states.js';
+import { atFrame, evaluateStep } from './states.js';
 
 /** @typedef {import('./place.js').Place} Place */
 /** @typedef {import('./course.js').Course} Course */
@@ -57,7 +58,6 @@ const NO_DATA = { rows: null };
 export class Lesson {
   #context;
   #session = new Session(() => {});
-  stage = new Stage(() => this.#newFigure());
   #attempts = new Attempts(this);
   #handout;
   /** @type {import('./compose.js').Composer | null} */
@@ -82,6 +82,7 @@ export class Lesson {
   /** @param {Context} context @param {AbortSignal} signal */
   constructor(context, signal) {
     this.#context = context;
+    this.stage = new Stage(() => this.#newFigure(), (index, value) => this.#set(index, value), signal);
     this.#handout = new Handout(this, this.#session, context.host);
     this.top = el('header', { class: 'top' });
     this.talk = el('div', { class: 'talk' });
@@ -91,7 +92,7 @@ export class Lesson {
     // The figure inside is an element as any other; what it tells is not the page's to hear.
     for (const event of ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error']) this.element.addEventListener(event, (inner) => inner.stopPropagation());
     this.element.addEventListener('click', (event) => this.#press(event), { signal });
-    this.element.addEventListener('input', ({ target }) => this.#input(/** @type {HTMLInputElement} */ (target)), { signal });
+    this.stage.element.addEventListener('cp-render', () => this.#followReplay(), { signal });
     this.element.addEventListener('change', ({ target }) => {
       if (!(target instanceof HTMLSelectElement)) return;
       if (target.dataset.do === 'choose') this.#choose(target.value);
@@ -132,6 +133,10 @@ export class Lesson {
 
   get #showsJoin() {
     return this.#isWhole && this.#place.presents && (this.#asksToJoin || this.#place.page === 'start');
+  }
+
+  get #attempt() {
+    return this.#shown?.attempt;
   }
 
   get #takesGuess() {
@@ -175,7 +180,7 @@ export class Lesson {
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
-    const heading = this.floor.querySelector('.told, .outcome h2') ?? this.floor.querySelector('h2');
+    const heading = this.floor.querySelector(this.#attempt?.isSolved ? '.solution p' : '.told, .task h2, .outcome h2') ?? this.floor.querySelector('h2');
     if (this.#movesFocus && heading instanceof HTMLElement) heading.focus({ preventScroll: true });
     this.#movesFocus = false;
   }
@@ -199,7 +204,7 @@ export class Lesson {
   #teach(now, step, asked, theme) {
     const { place, words, course } = now;
     const shown = (this.#shown = evaluateStep(step, asked, now));
-    const { current, start, reports, guess } = shown;
+    const { current, start, reports, guess, attempt } = shown;
     place.change = current?.change ?? 0;
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, current?.scenario ?? start, asked) });
@@ -208,16 +213,23 @@ export class Lesson {
     if (shown.intro && !this.#showsJoin) this.#introduced.add(step.intros[shown.intros.indexOf(shown.intro)]);
     const position = { isFirst: place.step === course.route[0], isLast: place.step === course.route.at(-1) };
     if (step.puzzle && isSolved(step.puzzle, reports[0], start, step.link)) this.#guesses.set(place.step, SOLVED);
+    if (attempt?.isSolved && !this.#guesses.get(taskOf(place.step))) this.#guesses.set(taskOf(place.step), place.page === 'task' ? SOLVED : SHOWN);
     const begun = step.puzzle && this.evaluate(step.link);
     const parts = begun
       ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun, marks: this.#describe(shown.answer.link).marks })
-      : question({ ...shown, ...position, words });
+      : question({ ...shown, ...position, words, sends: step.sends });
     const link = current?.link ?? shown.concealed;
     // All states share the scale of the tallest bar.
     const scale = Math.max(...[...reports.filter(({ settings }) => settings.panel === 'load'), begun ?? reports[0]].flatMap(({ load }) => [load.a.overall.busiestShare ?? 0, load.b.overall.busiestShare ?? 0]));
-    const limit = step.puzzle?.goals.find((goal) => goal.figure === 'load.a.overall.busiestShare')?.below;
+    const limit = (step.puzzle ?? attempt?.task)?.goals.find((goal) => goal.figure === 'load.a.overall.busiestShare')?.below;
     this.talk.replaceChildren();
-    this.stage.show(parts, { link, theme, scale, isConcealed: !current, goal: limit && limit * reports[0].settings.a.partitions }, words);
+    this.stage.show(parts, { link, theme, scale, isConcealed: !current, goal: limit && limit * (attempt?.report ?? reports[0]).settings.a.partitions }, words);
+  }
+
+  #followReplay() {
+    const [current, { engine }] = [this.#shown?.current, this];
+    if (!current || !engine || valueOf(current.link, 'panel') !== 'records') return;
+    this.stage.showOutcome(outcome({ current: atFrame(current, this.stage.replay, engine), words: engine.words }));
   }
 
   /** The answer of a step, with the guess that the student made there. @param {number} number from 1 @returns {Place} */
@@ -230,7 +242,7 @@ export class Lesson {
   #outcome(number, now) {
     const step = now.course.steps[number - 1];
     const isSolved = step.puzzle ? this.#guesses.get(number) === SOLVED : null;
-    return { ...evaluateStep(step, linkOf(this.#answered(number), 'v1:', ''), now), number, isSolved };
+    return { ...evaluateStep(step, linkOf(this.#answered(number), 'v1:', ''), now), number, isSolved, hasSolvedTask: this.#guesses.get(taskOf(number)) === SOLVED };
   }
 
   /** Shows something other than a step. @param {HTMLElement} page */
@@ -298,16 +310,14 @@ export class Lesson {
     const shown = place.step === this.#place.step ? this.#shown : null;
     const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
     const { current, start } = evaluateStep(step, linkOf(place, scenario, ''), this.engine);
-    const entered = this.#guesses.entered.get(place.step);
-    const isReturning = !shown || (!step.puzzle && shown.current?.page);
-    if (entered && isReturning && current?.isAnswer) this.#change({ ...place, change: entered.change }, entered.scenario);
-    else this.#change({ ...place, change: current?.change ?? 0 }, current?.scenario ?? start);
+    const entered = shown ? undefined : this.#guesses.entered.get(place.step);
+    this.#change({ ...place, change: current?.change ?? 0 }, entered ?? current?.scenario ?? start);
   }
 
-  /** Another setting of a puzzle, or a typed name. A hand that turns it through many values makes one entry of the history. @param {string} scenario */
-  try(scenario, change = this.#place.change) {
-    this.#guesses.entered.set(this.#place.step, { change, scenario });
-    this.#change({ ...this.#place, change }, scenario, 'lesson.setting');
+  /** Another setting of a puzzle. Changes in quick succession make one history entry. @param {string} scenario */
+  try(scenario) {
+    this.#guesses.entered.set(this.#place.step, scenario);
+    this.#change(this.#place, scenario, 'lesson.setting');
   }
 
   /** Keeps the text of a lesson that is being written. @param {string} own */
@@ -399,9 +409,9 @@ export class Lesson {
   /** @param {Event} event */
   #press({ target }) {
     if (this.isBlank) return this.blank(false);
-    // A click advances the presentation, except in a puzzle, where it would discard the attempt.
-    const isOnControl = target instanceof Element && target.closest('button, label, .cycle, .drawn[data-panel="records"]');
-    if (this.#place.presents && !isOnControl && (!this.step?.puzzle || this.#showsJoin)) return this.next();
+    // A click advances the presentation, except in a task or a puzzle, where it would discard the attempt.
+    const isOnControl = target instanceof Element && target.closest('button, label, .settings, .cycle, .drawn[data-panel="records"]');
+    if (this.#place.presents && !isOnControl && (!(this.step?.puzzle || this.#attempt) || this.#showsJoin)) return this.next();
     const pressed = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest('[data-do], [data-guess]') : null);
     /** @type {Record<string, () => void>} */
     const acts = {
@@ -430,14 +440,12 @@ export class Lesson {
     if (pressed) acts[pressed.dataset.do ?? 'guess']?.();
   }
 
-  /** A typed key replaces the step's own at once. Any other input belongs to a puzzle. @param {HTMLInputElement} input */
-  #input(input) {
-    const change = Number(input.dataset?.types);
-    const field = this.step?.changes[change - 1]?.type;
-    if (!field) return this.#attempts.set(input);
-    const text = input.value.trim();
-    const start = this.#shown?.start ?? 'v1:';
-    const scenario = text === '' ? start : `${start}&${linkField(field, text)}`;
-    this.try(scenario, text === '' ? 0 : change);
+  /** Changes a setting of a puzzle or a task, or sends a record. @param {number} index @param {string} value */
+  #set(index, value) {
+    if (this.step?.puzzle) return this.#attempts.set(index, value);
+    const [attempt, earlier] = [this.#attempt, this.#place.values.split('\n').filter(Boolean)];
+    const values = attempt ? attempt.values.map((old, at) => (at === index ? value : old)) : [...earlier, value].slice(-MAX_SENT);
+    this.#place = { ...this.#place, page: attempt ? 'task' : '', values: values.join('\n') };
+    this.#change(this.#place, this.#shown?.start ?? 'v1:', 'lesson.setting');
   }
 }

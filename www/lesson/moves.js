@@ -8,7 +8,8 @@ import { nextOnPath } from './states.js';
 /** @typedef {Partial<import('./place.js').Place> | null} Move */
 
 /** @param {import('./states.js').State | undefined} state @returns {Move} */
-const toState = (state) => (state ? { change: state.change, page: state.page } : null);
+const toState = (state) =>
+  state ? { change: state.change, page: state.page, ...(state.page === 'solution' && { values: '' }) } : null;
 
 /** @param {Step} step @param {Evaluated} shown @returns {Move} */
 export function forward(step, shown) {

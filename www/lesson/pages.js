@@ -8,7 +8,7 @@ import { explanation, marked } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 
-/** `isSolved` is null unless the step is a puzzle. @typedef {import('./states.js').Evaluated & {number: number, isSolved: boolean | null}} Outcome */
+/** `isSolved` is null unless the step is a puzzle. @typedef {import('./states.js').Evaluated & {number: number, isSolved: boolean | null, hasSolvedTask: boolean}} Outcome */
 
 /** The student's choice; none if the question was skipped. @param {Outcome} step */
 const choiceOf = ({ guess, choices }) => (guess ? choices[guess - 1] : undefined);
@@ -17,25 +17,32 @@ const choiceOf = ({ guess, choices }) => (guess ? choices[guess - 1] : undefined
 function miss(step, words) {
   const choice = choiceOf(step);
   if (step.isSolved === false) return words.text('lesson.recap.unsolved');
-  return choice && !choice.isCorrect ? words.text('lesson.recap.missed', { guess: choice.text }) : '';
+  if (!choice || choice.isCorrect) return '';
+  const answer = step.choices.find(({ isCorrect }) => isCorrect)?.text ?? plain(step.answer.headline);
+  return words.text('lesson.recap.missed', { guess: choice.text, answer });
 }
 
 /** A step's rule or else its answer, which leads back to it, over its fix. @param {Outcome} step @param {string} missed @param {Words} words */
-function recapItem({ rule, answer, path, number }, missed, words) {
+function recapItem({ rule, answer, states, number }, missed, words) {
   const link = button('open', { class: 'quiet skip', 'data-step': number }, rule || plain(answer.headline));
-  const fix = path
+  const fix = states
     .filter(({ page }) => page === 'fix')
     .map((state) => el('p', { class: 'explanation' }, ...explanation(state, words)));
   return el('li', {}, link, missed && el('p', { class: 'missed' }, sign('off'), missed), ...fix);
 }
 
-/** The number of right guesses and of solved puzzles. @param {Outcome[]} steps @param {Words} words */
+/** The number of right guesses and of solved tasks and puzzles. @param {Outcome[]} steps @param {Words} words */
 function score(steps, words) {
   const guesses = steps.flatMap((step) => choiceOf(step)?.isCorrect ?? []);
   const puzzles = steps.flatMap(({ isSolved }) => isSolved ?? []);
+  const tasks = steps.filter(({ task }) => task).map(({ hasSolvedTask }) => hasSolvedTask);
   const count = (/** @type {string} */ id, /** @type {boolean[]} */ all) =>
     all.length > 0 ? [words.text(id, { n: all.filter(Boolean).length, m: all.length })] : [];
-  return [...count('lesson.recap.guesses', guesses), ...count('lesson.recap.puzzles', puzzles)].join(' ');
+  return [
+    ...count('lesson.recap.guesses', guesses),
+    ...count('lesson.recap.tasks', tasks),
+    ...count('lesson.recap.puzzles', puzzles),
+  ].join(' ');
 }
 
 /** @param {Words} words @param {Outcome[]} steps @param {{isPage: boolean, isPersonal: boolean}} options a room's recap has no score */

@@ -11,7 +11,8 @@ import { encodeValue, fieldsIn, hasField, linkWith, topicIds, valueOf } from '..
  * @property {number | null} guess from 1, or 0 where the answer was asked for without one; null before that
  * @property {number | null} choice the same, in a step whose options were revised
  * @property {number} change how many of the step's changes were made
- * @property {string} page `start` of the lesson; `intro`, `intro2`…; `held` for a guess that waits; `why` or `fix`; or else empty
+ * @property {string} page `start` of the lesson; `intro`, `intro2`…; `held` for a guess that waits; `why`, `task`, `solution` or `fix`; or else empty
+ * @property {string} values what the student has set in a task or sent to the queues, one per line
  * @property {boolean} inRoom whether a student follows a presenter
  * @property {boolean} presents whether it is shown to a room
  * @property {string} own a lesson of one's own, as text
@@ -19,7 +20,9 @@ import { encodeValue, fieldsIn, hasField, linkWith, topicIds, valueOf } from '..
 /** @typedef {import('../base/fields.js').Fields} Fields */
 
 /** A step's question. */
-export const ASKING = { guess: null, choice: null, change: 0, page: '' };
+export const ASKING = { guess: null, choice: null, change: 0, page: '', values: '' };
+/** A task, and the same with a solution set. */
+export const TASK_PAGES = /** @type {const} */ (['task', 'solution']);
 /** A lesson's first page: the join slide, an introduction or the question. */
 export const START = { ...ASKING, step: 1, page: 'start' };
 /** Fields that are about the lesson, or about who looks at it: no part of what a step shows. */
@@ -31,14 +34,16 @@ const whole = (text, least) => (/^\d{1,3}$/.test(text) ? Math.max(Number(text), 
 /** @param {string} link @returns {Place} */
 export function placeIn(link) {
   const of = (/** @type {string} */ name) => valueOf(link, name);
+  const skipsQuestion = TASK_PAGES.some((page) => page === of('lesson.page')) && !hasField(link, ['lesson.choice']);
   return {
     lesson: of('lesson'),
     steps: of('lesson.steps'),
     step: whole(of('lesson.step'), 1),
-    guess: hasField(link, ['lesson.guess']) ? whole(of('lesson.guess'), 0) : null,
+    guess: hasField(link, ['lesson.guess']) || skipsQuestion ? whole(of('lesson.guess'), 0) : null,
     choice: hasField(link, ['lesson.choice']) ? whole(of('lesson.choice'), 0) : null,
     change: whole(of('lesson.change'), 0),
     page: of('lesson.page') || (hasField(link, ['lesson.step', 'lesson.guess', 'lesson.choice']) ? '' : 'start'),
+    values: of('lesson.values'),
     inRoom: of('view') === 'room',
     presents: of('view') === 'present',
     own: of('lesson.text'),
@@ -46,7 +51,7 @@ export function placeIn(link) {
 }
 
 /** The link of a place; language and theme are those of the link before. @param {Place} place @param {string} scenario a link @param {string} before */
-export function linkOf({ lesson, steps, step, guess, choice, change, page, inRoom, presents, own }, scenario, before) {
+export function linkOf({ lesson, steps, step, guess, choice, change, page, values, inRoom, presents, own }, scenario, before) {
   const kept = [...fieldsIn(before)].filter(([name]) => name === 'lang' || name === 'theme');
   const said = [
     ...(lesson ? [['lesson', lesson]] : []),
@@ -57,6 +62,7 @@ export function linkOf({ lesson, steps, step, guess, choice, change, page, inRoo
     ...(choice === null ? [] : [['lesson.choice', String(choice)]]),
     ...(change > 0 ? [['lesson.change', String(change)]] : []),
     ...(page && page !== 'start' ? [['lesson.page', page]] : []),
+    ...(values ? [['lesson.values', values]] : []),
     ...(presents || inRoom ? [['view', presents ? 'present' : 'room']] : []),
   ].map(([name, value]) => /** @type {[string, string]} */ ([name, name === 'lesson.steps' ? value.split(',').map(encodeValue).join() : encodeValue(value)]));
   return linkWith(new Map([...said, ...scenarioIn(scenario), ...kept]));

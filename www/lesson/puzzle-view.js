@@ -2,7 +2,7 @@
 
 import { written } from '../base/paths.js';
 import { legendEntries } from '../figure/legend.js';
-import { el, exactField, sign } from '../ui/dom.js';
+import { el, sign } from '../ui/dom.js';
 import { figure, filled } from './asked.js';
 import { button } from './button.js';
 import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
@@ -39,36 +39,26 @@ export function puzzle(now) {
   const { step, report, link } = now;
   const isDone = isSolved(step.puzzle, report, link, step.link);
   const attempt = { ...now, isDone, changed: changes(step.puzzle, link, step.link) };
-  const settings = step.puzzle.settings.map((setting, index) => control(attempt, setting, index));
   return {
     prompt: [task(attempt), solution(attempt)],
     outcome: [goals(attempt)],
-    controls: [
-      el('p', { class: 'marks' }, ...legendEntries('span', now.marks)),
-      el('ul', { class: 'settings' }, ...settings),
-    ],
+    controls: [el('p', { class: 'marks' }, ...legendEntries('span', now.marks))],
+    settings: step.puzzle.settings.map((setting) => control(attempt, setting)),
     navigation: navigation(attempt),
   };
 }
 
-/** @param {Attempt} attempt @param {Setting} setting @param {number} index */
-function control(attempt, setting, index) {
-  const [{ step, link, changed }, { name, from, to, of }] = [attempt, setting];
-  const [id, value] = [`setting-${index}`, valueIn(setting, link, step.link)];
-  // At the limit of changes, the other settings are disabled until one is undone.
-  const disabled = changed.filter((one) => one !== setting).length >= step.puzzle.most;
-  const attributes = { 'data-set': index, id, disabled };
-  const options = of?.map((one) =>
-    el('option', { value: one, selected: one === value }, called(setting, one, attempt)),
-  );
-  const input = options
-    ? el('select', attributes, ...options)
-    : from === undefined
-      ? exactField('textarea', { ...attributes, rows: 2 }, value)
-      : el('input', { ...attributes, type: 'range', min: from, max: to ?? from, value });
-  const label = el('label', { for: id }, step.puzzle.names[name]);
-  const output = el('output', { for: id }, from === undefined ? '' : value);
-  return el('li', { 'data-changed': changed.includes(setting) }, label, output, input);
+/** @param {Attempt} attempt @param {Setting} setting @returns {import('./settings.js').Control} */
+function control(attempt, setting) {
+  const { step, link, changed } = attempt;
+  return {
+    setting,
+    label: step.puzzle.names[setting.name],
+    value: valueIn(setting, link, step.link),
+    nameOf: (value) => called(setting, value, attempt),
+    // At the limit of changes, the other settings are disabled until one is undone.
+    isDisabled: changed.filter((one) => one !== setting).length >= step.puzzle.most,
+  };
 }
 
 /** @param {Attempt} attempt */

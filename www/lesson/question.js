@@ -1,15 +1,14 @@
 // The pages of a step with a question. The question and its answer take the same room.
 
 import { choices } from '../ui/choices.js';
-import { el, exactField, sign } from '../ui/dom.js';
+import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { button } from './button.js';
 import { explanation, marked } from './prose.js';
 import { nextOnPath } from './states.js';
 
-/** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean}} Now */
+/** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean, sends?: string}} Now */
 
-const MAX_TYPED_LENGTH = 60;
 /** The number of colours that choices have in a room. */
 const COLORS = 4;
 
@@ -18,6 +17,7 @@ export function question(now) {
   const { current, intro, words } = now;
   if (intro) return introduction(intro, now);
   if (now.isHeld) return heldGuess(now);
+  if (now.attempt) return task(now.attempt, now);
   const told = current?.page && el('p', { class: 'told', tabindex: -1 }, ...explanation(current, words));
   // The lead describes the question's scenario, which another tab has changed.
   const isOutdated = current !== null && !current.isAnswer && !current.isGuess;
@@ -29,13 +29,55 @@ export function question(now) {
     prompt: told
       ? [el('p', { class: 'lead rule' }, now.rule || now.question), told]
       : [el('div', { class: 'ask' }, ...ask), found(now)],
-    outcome: current
-      ? [...(current.sign ? [sign(current.sign)] : []), el('h2', { tabindex: -1 }, ...nodes(current.headline))]
-      : [sign('random'), el('p', {}, words.text('figure.guess'))],
+    outcome: outcome(now),
     controls: told ? [] : [answerChoices(now)],
     navigation: navigation(now),
     cycle: current?.cycle,
+    records: now.records,
+    settings: sender(now),
   };
+}
+
+/** @param {Pick<Now, 'current' | 'words'>} now */
+export const outcome = ({ current, words }) =>
+  current
+    ? [...(current.sign ? [sign(current.sign)] : []), el('h2', { tabindex: -1 }, ...nodes(current.headline))]
+    : [sign('random'), el('p', {}, words.text('figure.guess'))];
+
+/** The task and what its solution teaches take the same room. @param {import('./task.js').Attempt} attempt @param {Now} now @returns {import('./stage.js').Parts} */
+function task({ task: { lead = '', question, settings, labels, nameOf }, values, isSolved, solved }, now) {
+  const { words } = now;
+  const ask = [el('p', { class: 'lead' }, ...marked(lead)), el('h2', { tabindex: -1 }, question)];
+  const lesson = el('p', { tabindex: -1 }, el('b', {}, words.text('lesson.puzzle.solved')), ' ', ...marked(solved));
+  return {
+    prompt: [
+      el('div', { class: 'ask task' }, ...ask),
+      el('div', { class: 'found solution', role: 'status', 'data-solved': isSolved, 'data-answer': isSolved }, lesson),
+    ],
+    outcome: outcome(now),
+    controls: [],
+    settings: settings.map((setting, index) => ({
+      setting,
+      label: labels[index],
+      value: values[index],
+      nameOf,
+      action: words.text('lesson.task.try'),
+    })),
+    navigation: navigation(now),
+  };
+}
+
+/** @param {Now} now @returns {import('./settings.js').Control[]} */
+function sender({ records, sends = '', words }) {
+  if (!records) return [];
+  const setting = {
+    name: 'send',
+    fields: [],
+    control: /** @type {const} */ ('key'),
+    of: [...new Set([records.own, sends])],
+  };
+  const nameOf = (/** @type {string} */ key) => `${words.text('lesson.send')} ${key}`;
+  return [{ setting, label: words.text('lesson.send.name'), value: '', nameOf, action: words.text('lesson.send') }];
 }
 
 /** @param {Now['intros'][number]} intro @param {Now} now @returns {import('./stage.js').Parts} */
@@ -72,10 +114,8 @@ function heldGuess({ question, guess, choices: options, words }) {
 }
 
 /** The rule and the states to try, which appear with the answer. In one column they replace the question. @param {Now} now */
-function found({ rule, question, assumed, inputs, states, current, words }) {
-  const listed = states.filter(
-    ({ change, page, isGuess }) => !page && !isGuess && inputs.every((input) => input.change !== change),
-  );
+function found({ rule, question, assumed, records, states, current, words }) {
+  const listed = states.filter(({ page, isGuess }) => !page && !isGuess);
   const segments = listed.map(({ change, label }) =>
     button('change', { 'data-change': change, 'aria-pressed': String(change === current?.change) }, label),
   );
@@ -85,26 +125,18 @@ function found({ rule, question, assumed, inputs, states, current, words }) {
     { class: 'found', 'data-answer': current !== null && !current.isGuess },
     el('p', { class: 'take', 'data-repeats': !rule }, rule || question),
     el('p', { class: 'assumes' }, assumed),
-    ...inputs.map(({ change, label, text }) =>
-      el(
-        'label',
-        { class: 'typed' },
-        label,
-        exactField('input', { maxlength: MAX_TYPED_LENGTH, 'data-types': change, enterkeyhint: 'done', value: text }),
-      ),
-    ),
+    el('p', { class: 'lead' }, records ? words.text('lesson.send.lead') : ''),
     el('div', { ...group, hidden: segments.length < 2 }, ...segments),
     el('p', { class: 'explanation' }, ...nodes(current?.why ?? [])),
   );
 }
 
-/** The correct choice is marked only under the chart that shows it, with any typed key. @param {Now} now */
-function answerChoices({ words, guess, current, inputs, choices: options }) {
-  const isTyped = inputs.some(({ change }) => change === current?.change);
+/** The correct choice is marked only under the chart that shows it. @param {Now} now */
+function answerChoices({ words, guess, current, choices: options }) {
   const all = options.map(({ text, isCorrect }, index) => ({
     text,
     isChosen: index + 1 === guess,
-    isCorrect: isCorrect && (current?.isAnswer || isTyped),
+    isCorrect: isCorrect && Boolean(current?.isAnswer),
   }));
   const label = words.text('lesson.guesses');
   const tags = {
@@ -125,8 +157,14 @@ function navigation(now) {
   const back = backButton(words.text('lesson.back'), isFirst && !current && intros.length === 0);
   if (!current) return [back, button('next', { class: 'quiet skip' }, words.text('lesson.skip'))];
   const next = nextOnPath(now);
+  if (next?.page === 'solution') return [back, button('main', { class: 'plain skip' }, words.text('lesson.task.show'))];
   const within =
     next &&
-    { '': next.isAnswer ? 'lesson.show' : 'lesson.advance', why: 'lesson.toWhy', fix: 'lesson.toFix' }[next.page];
+    {
+      '': next.isAnswer ? 'lesson.show' : 'lesson.advance',
+      why: 'lesson.toWhy',
+      task: 'lesson.toTask',
+      fix: 'lesson.toFix',
+    }[next.page];
   return [back, mainButton(words.text(within ?? (isLast ? 'lesson.end' : 'lesson.next')))];
 }

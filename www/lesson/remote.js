@@ -30,8 +30,8 @@ export class Remote {
     if (this.#lesson.place.lesson === NEW) return;
     const [target] = event.composedPath();
     const kind = target instanceof Element ? target.localName : '';
-    // Leaving the field of a typed key gives the other keys back to the lesson.
-    if (target instanceof HTMLInputElement && target.dataset.types && ['Enter', 'Escape'].includes(event.key) && !isComposing(event))
+    // Leaving a field gives the other keys back to the lesson.
+    if (target instanceof HTMLInputElement && event.key === 'Escape' && !isComposing(event))
       return /** @type {HTMLElement | null} */ (this.#lesson.element.querySelector('.outcome h2'))?.focus();
     // A control that has the focus keeps what it is used with.
     if (TYPED.includes(kind) && !OF_REMOTES.includes(event.key)) return;

@@ -18,25 +18,26 @@ export function sheet(title, steps, words) {
 }
 
 /** @param {Printed} step @param {Words} words */
-function exercise({ intros, lead, question, choices, chart, code }, words) {
+function exercise({ intros, lead, question, choices, task, chart, code }, words) {
   const texts = [
     ...intros.map(({ text }) => el('p', {}, ...marked(text))),
     el('p', {}, lead),
     el('h3', {}, question),
     el('ul', {}, ...choices.map(({ text }) => el('li', {}, text))),
     el('p', { class: 'blank' }, words.text('lesson.is')),
+    task ? el('p', { class: 'blank' }, task.question) : '',
   ];
   return el('li', {}, el('div', {}, ...texts), chart, code ?? '');
 }
 
 /** @param {Printed} step @param {Words} words */
-function speakerNotes({ question, choices, solution, notes, path }, words) {
+function speakerNotes({ question, choices, solution, notes, states }, words) {
   // The headline often starts with the correct choice.
   const isStated = (/** @type {string} */ text) => solution.startsWith(`${text}. `) || solution.startsWith(`${text} `);
   const correct = choices.filter(({ text, isCorrect }) => isCorrect && !isStated(text));
   const label = [`✓ ${words.text('lesson.is')}:`, ...correct.map(({ text }) => `${text}.`)].join(' ');
   const answer = el('p', {}, el('b', {}, label), ` ${solution}`);
-  const told = path.filter(({ page }) => page).map((state) => el('p', {}, ...explanation(state, words)));
+  const told = states.filter(({ text }) => text).map((state) => el('p', {}, ...explanation(state, words)));
   return el(
     'li',
     {},

@@ -3,6 +3,8 @@
 import { valueOf } from '../base/fields.js';
 import { Cycle } from '../ui/cycle.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
+import { Queues } from './queues.js';
+import { Settings } from './settings.js';
 
 /**
  * @typedef {object} Parts
@@ -10,7 +12,9 @@ import { el, patch, setAttribute } from '../ui/dom.js';
  * @property {Node[]} outcome
  * @property {boolean} [isHeld] whether the outcome is a guess that fills the card
  * @property {Node[]} controls
+ * @property {import('./settings.js').Control[]} [settings]
  * @property {Node[]} navigation
+ * @property {import('./queues.js').Sent | null} [records] whose queues cover the chart
  * @property {number[] | null} [cycle] two partition counts whose cycle covers the chart
  */
 /**
@@ -27,17 +31,30 @@ export class Stage {
   /** @type {import('../co-partition.js').CoPartition | null} */
   #figure = null;
   #link = '';
+  #queues;
+  #settings;
   #cycle = new Cycle();
   #prompt = el('div', { class: 'prompt' });
   #drawn = el('div', { class: 'drawn' }, this.#cycle.element);
   #outcome = el('div', { class: 'outcome', role: 'status' });
-  #controls = el('div', { class: 'stage-controls' });
+  #controls = el('div');
   #navigation = el('div', { class: 'ways' });
   #card = el('div', { class: 'stage-card' }, this.#drawn, this.#outcome);
-  element = el('section', { class: 'slide' }, this.#prompt, this.#card, this.#controls, this.#navigation);
+  element = el(
+    'section',
+    { class: 'slide' },
+    this.#prompt,
+    this.#card,
+    el('div', { class: 'stage-controls' }, this.#controls),
+    this.#navigation,
+  );
 
-  /** @param {() => import('../co-partition.js').CoPartition} newFigure */
-  constructor(newFigure) {
+  /** @param {() => import('../co-partition.js').CoPartition} newFigure @param {(index: number, value: string) => void} set @param {AbortSignal} signal */
+  constructor(newFigure, set, signal) {
+    this.#settings = new Settings(set);
+    this.#queues = new Queues(signal);
+    this.#drawn.append(this.#queues.element);
+    signal.addEventListener('abort', () => this.#settings.clear());
     this.#newFigure = newFigure;
   }
 
@@ -45,16 +62,25 @@ export class Stage {
   update({ prompt, outcome, isHeld = false, controls, navigation }) {
     this.#card.toggleAttribute('data-held', isHeld);
     patch(this.#prompt, prompt);
-    patch(this.#outcome, outcome);
+    this.showOutcome(outcome);
     patch(this.#controls, controls);
     patch(this.#navigation, navigation);
-    this.#resetInputs();
+  }
+
+  /** @param {Node[]} outcome */
+  showOutcome(outcome) {
+    patch(this.#outcome, outcome);
   }
 
   /** @param {Parts} parts @param {Chart} chart @param {import('../base/words.js').Words} words */
   show(parts, { link, theme, isConcealed, scale, goal }, words) {
     this.element.hidden = false;
     this.update(parts);
+    this.#settings.update(parts.settings ?? [], words);
+    // The controls of the queues are a part of their card.
+    const [{ element: settings }, before] = [this.#settings, parts.records ? this.#outcome : this.#controls];
+    if (!parts.settings?.length) settings.remove();
+    else if (before.nextSibling !== settings) before.after(settings);
     // A figure plays only its first replay by itself.
     if (valueOf(link, 'panel') === 'records' && link !== this.#link) this.#removeFigure();
     this.#link = link;
@@ -65,7 +91,9 @@ export class Stage {
     Object.assign(figure, { compact: true, caption: true, autoplay: true, concealed: isConcealed, theme, link });
     if (!figure.parentNode) this.#drawn.append(figure);
     setAttribute(this.#drawn, 'data-panel', isConcealed ? null : valueOf(link, 'panel'));
-    figure.inert = Boolean(parts.cycle);
+    figure.inert = Boolean(parts.cycle || parts.records);
+    this.#queues.element.hidden = !parts.records;
+    if (parts.records) this.#queues.update(parts.records, words);
     this.#cycle.element.hidden = !parts.cycle;
     if (parts.cycle) this.#cycle.update(parts.cycle, words);
   }
@@ -73,6 +101,7 @@ export class Stage {
   hide() {
     this.element.hidden = true;
     this.update({ prompt: [], outcome: [], controls: [], navigation: [] });
+    this.#settings.clear();
     this.#removeFigure();
   }
 
@@ -81,12 +110,9 @@ export class Stage {
     this.#figure = null;
   }
 
-  /** `patch` sets attributes, which an edited input no longer follows. Text that is being typed stays. */
-  #resetInputs() {
-    for (const option of this.#controls.querySelectorAll('option')) option.selected = option.defaultSelected;
-    for (const holder of [this.#prompt, this.#controls])
-      for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (holder.querySelectorAll('input, textarea')))
-        if (input.type === 'range' || !input.matches(':focus')) input.value = input.defaultValue;
+  /** The replay that the figure shows, at its current frame. */
+  get replay() {
+    return this.#figure?.report?.records;
   }
 
   /** Resolves once the figure is at rest. */

@@ -4,7 +4,9 @@ import { linkField, valueOf } from '../base/fields.js';
 import { changedFields, settingsText } from '../base/settings.js';
 import { cycleLength, cycleSummary } from '../ui/cycle.js';
 import { figure, filled, guessesFor, isRight, told } from './asked.js';
-import { guessIn, placeIn, scenariosOf } from './place.js';
+import { TASK_PAGES, guessIn, placeIn, scenariosOf } from './place.js';
+import { sent } from './queues.js';
+import { attemptAt, ownTask } from './task.js';
 import { completed, unsetText } from './unset.js';
 import { overallPath, valueAt } from './values.js';
 
@@ -21,8 +23,8 @@ import { overallPath, valueAt } from './values.js';
  */
 /**
  * @typedef {object} State
- * @property {number} change its number in a link; 0 is the student's guess if that is run, and otherwise the step's own scenario
- * @property {'' | 'why' | 'fix'} page
+ * @property {number} change its number in a link; 0 is the student's guess if that is run, and otherwise the step's own scenario. A task has -1.
+ * @property {'' | 'why' | 'task' | 'solution' | 'fix'} page
  * @property {string} text the why or the fix
  * @property {string} scenario
  * @property {string} link the chart's
@@ -37,6 +39,10 @@ import { overallPath, valueAt } from './values.js';
 /** @typedef {ReturnType<typeof evaluateStep>} Evaluated */
 
 const EXPLANATIONS = /** @type {const} */ (['why', 'fix']);
+/** More partitions have no room for their queues. */
+const MAX_QUEUES = 8;
+/** By the outcome of a replay's event. @type {Record<string, string>} */
+const LOOKUP_SIGNS = { hit: 'on', luck: 'on', miss: 'off', stale: 'off' };
 
 /** @param {Step} step @param {string} link the place in the step, and any fields that replace the step's own @param {Engine} engine */
 export function evaluateStep(step, link, engine) {
@@ -71,15 +77,29 @@ export function evaluateStep(step, link, engine) {
     const { text = '', change = 0 } = step[page] ?? {};
     return text ? [{ ...stateOf(change), page, text: fill(text, reports[change]), isAnswer: false }] : [];
   });
-  const path = [...(tried ? [tried.state] : []), answer, ...(explained.length > 0 ? explained : others)];
-  const states = [...path, ...others.filter(({ change }) => path.every((state) => state.change !== change))];
+  const queues = step.sends && reports[0].settings.a.partitions <= MAX_QUEUES && sent(links[0], place.values, engine);
+  const records = queues && queues.newest !== null ? queues : null;
+  if (records) answer.headline = [records.sentence];
+  const task = step.task ?? ownTask(step, { links, reports }, engine);
+  const attempt = task && TASK_PAGES.some((page) => page === place.page) ? attemptAt(task, place, engine) : null;
+  const unchanged = { ...answer, change: -1, scenario: scenarios[0], isAnswer: false, cycle: null };
+  const attempted = { ...unchanged, ...(attempt && attemptOutcome(step, attempt, reports[0], engine)) };
+  const pages = task
+    ? [...explained.filter(({ page }) => page === 'why'), ...TASK_PAGES.map((page) => ({ ...attempted, page }))]
+    : explained;
+  /** @type {State[]} */
+  const path = [...(tried ? [tried.state] : []), answer, ...(pages.length > 0 ? pages : others)];
+  const paged = [...new Set([...path, ...explained])];
+  const states = [...paged, ...others.filter(({ change }) => paged.every((state) => state.change !== change))];
   const intros = step.intros.map(({ title, text }, index) => ({
     page: `intro${index > 0 ? index + 1 : ''}`,
     title: fill(title),
     text: fill(text),
   }));
   const isHeld = place.page === 'held' && chosen !== undefined;
-  const linked = explained.find(({ page }) => page === place.page) ?? states.find(({ change }) => change === named);
+  const linked =
+    states.find(({ page }) => page && page === place.page) ?? states.find(({ change }) => change === named);
+  const current = (guess === null && !step.puzzle) || isHeld ? null : (linked ?? states[0]);
   const settings = unsetText(unset, { ...engine, report: reports[0] }, engine.choices);
   const assumed = settings && words.text('lesson.assumes', { settings });
   return {
@@ -90,16 +110,16 @@ export function evaluateStep(step, link, engine) {
     /** The scenario before any change, and the chart that is concealed until the guess. */
     start: scenarios[0],
     concealed: chartLink(step, links[step.bet]),
-    current: (guess === null && !step.puzzle) || isHeld ? null : (linked ?? states[0]),
+    current,
+    task,
+    attempt,
+    records: current === answer ? records : null,
     intro: guess === null ? intros.find(({ page }) => page === place.page || place.page === 'start') : undefined,
     /** The states that every way of advancing walks through. `states` continues with the optional ones. */
     path,
     intros,
     isHeld,
     answer,
-    inputs: step.changes.flatMap(({ type, text }, index) =>
-      type ? [{ change: index + 1, label: text, text: named === index + 1 ? valueOf(link, type) : '' }] : [],
-    ),
     assumed,
     unset,
     guess,
@@ -113,7 +133,7 @@ export function evaluateStep(step, link, engine) {
 /** The answer and the other changes. A typed or retired one is there only while it is shown. @param {Step} step @param {number} shown */
 function offeredChanges({ proof, retired, changes }, shown) {
   const all = changes.map((_, index) => index + 1);
-  const offered = all.filter((change) => !changes[change - 1].type && change !== retired);
+  const offered = all.filter((change) => !changes[change - 1].type && !retired?.includes(change));
   return [...new Set([proof, ...offered, ...(shown > 0 ? [shown] : [])])];
 }
 
@@ -234,9 +254,36 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
   const isExplained = !isOtherTopic && (!known || step.shows || known.explainedBy?.includes(report.answer.id));
   const namesTopic = known?.path.startsWith('load.a.') && report.settings.topics > 1;
   const id = `lesson.answer.${known?.id ?? 'other'}${namesTopic ? '.of' : ''}`;
-  return say([words.text(id, { value, topic: report.settings.a.name })], isExplained ? [...lead, ' ', ...rest] : []);
+  const outcome = say(
+    [words.text(id, { value, topic: report.settings.a.name })],
+    isExplained ? [...lead, ' ', ...rest] : [],
+  );
+  // A phone or a slide shows only the value, so a warning about load beside a count of pairs would be unexplained.
+  return known?.id === 'slots' && sign === 'hot' ? { ...outcome, sign: '' } : outcome;
+}
+
+/** The chart and sentence of a move. Its goal gives the sign. @param {Step} step @param {import('./task.js').Attempt} attempt @param {Report} start @param {Engine} engine */
+function attemptOutcome(step, { task, link, report, sentence, isSolved }, start, engine) {
+  const usual = () =>
+    outcomeOf({ ...step, answer: '', bet: 0 }, 1, { link, reports: [start, report], choices: [] }, engine).headline;
+  return {
+    link: chartLink({ ...step, shows: task.shows ?? step.shows }, link),
+    headline: sentence ? [sentence] : usual(),
+    sign: isSolved ? 'on' : 'hot',
+  };
+}
+
+/** A replay's state at one frame. An answer keeps its sentence. @param {State} state @param {Report['records']} records @param {Engine} engine @returns {State} */
+export function atFrame(state, records, { describe }) {
+  if (!records || state.isAnswer || state.isGuess || state.change < 0) return state;
+  const { lead, sign } = describe(`${state.link}&records.step=${records.step}`);
+  const { outcome } = records.events.find(({ step, outcome }) => step === records.step && outcome) ?? {};
+  const ofLookup = LOOKUP_SIGNS[outcome ?? ''];
+  return { ...state, headline: lead, sign: ofLookup || (records.step === records.steps ? sign : '') };
 }
 
 /** Where the main button leads within the step. An optional state continues as the answer does. @param {Evaluated} step @returns {State | undefined} */
-export const nextOnPath = ({ path, current, answer }) =>
-  path[path.indexOf(current && path.includes(current) ? current : answer) + 1];
+export function nextOnPath({ path, current, answer, attempt }) {
+  if (attempt?.isSolved || current?.page === 'fix') return undefined;
+  return path[path.indexOf(current && path.includes(current) ? current : answer) + 1];
+}

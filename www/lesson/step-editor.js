@@ -17,7 +17,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
  * A step as a lesson file has it. Fields without a control are kept as they are.
  * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, why?: Explanation, fix?: Explanation, take?: string}} Draft
  */
-/** @typedef {string | {text?: string, change?: number}} Explanation */
+/** @typedef {string | {text?: string, change?: number, task?: string}} Explanation */
 /** @typedef {import('./states.js').Engine & {theme: string}} Tools */
 
 /** The fields that are typed. A list has one item per line. */
@@ -39,6 +39,11 @@ export class StepEditor {
   #value = new FormField(el('select'), (path) => this.#chooseValue(path));
   #proof = new FormField(el('select'), (change) => this.#chooseProof(Number(change)));
   #fixChart = new FormField(el('select'), (change) => this.#chooseFixChart(Number(change)));
+  #task = new FormField(el('input', { type: 'text' }), (text, isFinal) => {
+    this.#setFix({ task: text.trim() || undefined });
+    this.#onEdit(isFinal);
+  });
+  #taskNote = el('p', { class: 'explanation', role: 'status' });
   #fields;
   #legend = el('legend');
   #answer = el('p', { class: 'explanation' });
@@ -88,6 +93,8 @@ export class StepEditor {
       fields.why.element,
       fields.fix.element,
       this.#fixChart.element,
+      this.#task.element,
+      this.#taskNote,
       advanced,
       el('div', { class: 'ways' }, ...moves, this.#remove),
     );
@@ -111,16 +118,21 @@ export class StepEditor {
   #setChanges(changes) {
     const { fix, changes: { length } = [] } = this.#step;
     const hasDefaultChart = textIn(fix) !== '' && !(typeof fix === 'object' && fix.change);
-    if (hasDefaultChart && length > 0 && changes.length > length)
-      this.#step.fix = { text: textIn(fix), change: length };
+    if (hasDefaultChart && length > 0 && changes.length > length) this.#setFix({ change: length });
     this.#step.changes = changes;
   }
 
-  /** One that names its chart keeps it. @param {(typeof EXPLANATIONS)[number]} name */
+  /** @param {{change?: number, task?: string}} fields */
+  #setFix(fields) {
+    const { fix } = this.#step;
+    this.#step.fix = { ...(typeof fix === 'object' && fix), text: textIn(fix), ...fields };
+  }
+
+  /** One that names its chart or a task keeps it. @param {(typeof EXPLANATIONS)[number]} name */
   #explanationField(name) {
     return new FormField(el('textarea', { rows: 3 }), (typed, isFinal) => {
       const [old, text] = [this.#step[name], typed.trim()];
-      this.#step[name] = typeof old === 'object' && old?.change ? { ...old, text } : text || undefined;
+      this.#step[name] = typeof old === 'object' && (old?.change || old?.task) ? { ...old, text } : text || undefined;
       this.#onEdit(isFinal);
     });
   }
@@ -148,7 +160,7 @@ export class StepEditor {
 
   /** @param {number} change */
   #chooseFixChart(change) {
-    this.#step.fix = { text: textIn(this.#step.fix), change };
+    this.#setFix({ change });
     this.#onEdit(true);
   }
 
@@ -268,6 +280,10 @@ export class StepEditor {
     setText(this.#accept, say('accept'));
     setText(this.#answer, issue || !answer ? '' : say('answer', { value: answer }));
     this.#showProof(evaluated);
+    const { fix } = evaluated.step;
+    this.#task.update(say('task'), fix?.task ?? '', '');
+    this.#task.element.hidden = !fix;
+    setText(this.#taskNote, fix?.task && !evaluated.task ? say('noTask') : '');
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     const lacksCorrect = !issue && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);

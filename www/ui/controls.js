@@ -108,6 +108,7 @@ export class NumberField {
   #edit;
   #field;
   #value = 1;
+  #least = 1;
   #most = 1;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #repeat;
@@ -159,7 +160,7 @@ export class NumberField {
   /** Steps from the number in the field, since the report may be behind it. @param {number} change */
   #by(change) {
     const from = /^ *\d+ *$/.test(this.input.value) ? Number(this.input.value) : this.#value;
-    const next = Math.min(Math.max(from + change, 1), this.#most);
+    const next = Math.min(Math.max(from + change, this.#least), this.#most);
     this.#edit(this.#field, String(next));
     // The field follows even while it has the focus: the press says what it should hold.
     this.input.value = this.input.dataset.shown = String(next);
@@ -191,14 +192,15 @@ export class NumberField {
   }
 
   /**
-   * @param {{value: number, most: number, draft: string | undefined, issue: string, label: string, fewer: string, more: string, assumed?: string}} now
+   * @param {{value: number, least?: number, most: number, draft: string | undefined, issue: string, label: string, fewer: string, more: string, assumed?: string}} now
    * `assumed` is the hint for a value that is only assumed; Enter confirms it.
    */
-  update({ value, most, draft, issue, label, fewer, more, assumed = '' }) {
+  update({ value, least = 1, most, draft, issue, label, fewer, more, assumed = '' }) {
     setAttribute(this.stepper, 'data-assumed', assumed !== '');
     setAttribute(this.input, 'title', assumed || null);
     setAttribute(this.input, 'aria-describedby', issue === '' || !this.issue.element.isConnected ? null : this.issue.element.id);
     this.#value = value;
+    this.#least = least;
     this.#most = most;
     showIn(this.input, draft ?? String(value));
     setAttribute(this.input, 'data-long', (draft ?? String(value)).length > 3);
@@ -206,7 +208,7 @@ export class NumberField {
     setAttribute(this.input, 'aria-invalid', issue === '' ? null : 'true');
     setAttribute(this.minus, 'aria-label', fewer);
     setAttribute(this.plus, 'aria-label', more);
-    setAttribute(this.minus, 'aria-disabled', value <= 1 ? 'true' : null);
+    setAttribute(this.minus, 'aria-disabled', value <= least ? 'true' : null);
     setAttribute(this.plus, 'aria-disabled', value >= most ? 'true' : null);
     this.issue.update(issue);
   }
