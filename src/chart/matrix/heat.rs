@@ -162,6 +162,11 @@ impl Plot {
         let ((x, width), (y, height)) = (self.columns.span(b), self.rows.span(a));
         Rect { x, y, width, height }
     }
+
+    /// That tile's position in the bitmap.
+    fn index(&self, a: u32, b: u32) -> usize {
+        (a / self.rows.bin_size * self.columns.bins + b / self.columns.bin_size) as usize
+    }
 }
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
@@ -190,19 +195,20 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     marks::draw_marked_keys(pen, report, states, plot.area, &|a, b| plot.tile(a, b));
 }
 
-/// A mark for each of a few keys, in place of the bitmap.
+/// A mark for each of a few keys, over a bitmap that has only the diagonal.
 fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
-    pen.fill_rect(plot.area, pen.theme.chrome);
     let (common, first) = (plot.rows.partitions.min(plot.columns.partitions), plot.tile(0, 0));
-    if !has_tinted_diagonal(pen, report) {
+    let is_tinted = has_tinted_diagonal(pen, report);
+    let mut colors = vec![pen.theme.chrome; (plot.rows.bins * plot.columns.bins) as usize];
+    for partition in (0..common).filter(|_| is_tinted) {
+        colors[plot.index(partition, partition)] = marks::diagonal_tint(pen);
+    }
+    pen.heat_map(plot.area, plot.columns.bins, colors, pen.theme.chrome);
+    if !is_tinted {
         draw_diagonal(pen, plot);
     } else if first.width.min(first.height) < MIN_STAIR_SIZE {
         let last = plot.tile(common - 1, common - 1);
         pen.path(vec![(first.x, first.y), (last.right(), last.bottom())], MIN_STAIR_SIZE, marks::diagonal_tint(pen));
-    } else {
-        for partition in (0..common).step_by(plot.rows.group_size as usize) {
-            pen.fill_rect(plot.tile(partition, partition), marks::diagonal_tint(pen));
-        }
     }
     for cell in &report.alignment.cells {
         marks::draw_countable(pen, cell, plot.tile(cell.a, cell.b));
@@ -217,8 +223,7 @@ fn draw_bitmap(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let mut colors = vec![background; (plot.rows.bins * plot.columns.bins) as usize];
     let mut shown_shares = vec![f64::NEG_INFINITY; colors.len()];
     for cell in cells {
-        let (row, column) = (cell.a / plot.rows.bin_size, cell.b / plot.columns.bin_size);
-        let index = (row * plot.columns.bins + column) as usize;
+        let index = plot.index(cell.a, cell.b);
         let share = share_of(cell);
         // Of the cells that fall into one tile, the heaviest is shown.
         if shown_shares.get(index).is_some_and(|shown| share > *shown) {
