@@ -227,6 +227,7 @@ impl Gatherer {
         self.picker.table.counter().finish();
         self.picker.observed.iter_mut().for_each(Partitions::flush);
         self.picker.skip_total();
+        self.picker.table.unread_partition = self.picker.observed.as_mut().and_then(|observed| observed.unread.take());
         if self.picker.may_be_scan {
             self.picker.table.skip_repeats_of_scan();
         }

@@ -49,6 +49,8 @@ pub struct Table {
     pub(super) passed_lines: Vec<u32>,
     /// The number of empty lines skipped.
     pub(super) empty_lines: u32,
+    /// The first value in the partition column that is no number.
+    pub(super) unread_partition: Option<String>,
     pub(super) column_notes: ColumnNotes,
     key_format: Option<Format>,
     /// The number of cells in a row.

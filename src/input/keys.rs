@@ -166,7 +166,7 @@ impl Sample {
         };
         let lines = self.text.lines().filter(|line| is_text(line)).zip(0..);
         let rows = lines.skip_while(|(line, index)| {
-            index < titles && (dialect.header_width.is_some() || comment::is_marked(line.as_bytes()))
+            index < titles && (dialect.header_width.is_some() || form.is_json() || comment::is_marked(line.as_bytes()))
         });
         rows.map(|(line, _)| line).filter(|line| !is_skipped(line.as_bytes())).take(EXAMINED).collect()
     }

@@ -3,6 +3,7 @@
 mod changes;
 mod columns;
 mod comments;
+mod damage;
 mod files;
 mod formats;
 mod layouts;

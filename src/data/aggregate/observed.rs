@@ -11,6 +11,7 @@ use crate::{
         table::{NULL, TABLE_LIMIT, Table},
         text::{
             cells::{Cell, Cells},
+            lossy,
             time::{moment, whole},
             unlabelled,
         },
@@ -42,11 +43,13 @@ pub(super) struct Partitions {
     /// By partition (4 bytes), whether the key is null (1 byte), and key.
     pairs: Counter<Records>,
     buffer: Vec<u8>,
+    /// The first partition that is no number.
+    pub(super) unread: Option<String>,
 }
 
 impl Partitions {
     pub(super) fn new(columns: [Option<(usize, String)>; 4]) -> Self {
-        Self { columns, pairs: Counter::default(), buffer: Vec::new() }
+        Self { columns, pairs: Counter::default(), buffer: Vec::new(), unread: None }
     }
 
     pub(super) fn seed(&mut self, seed: u64) {
@@ -64,7 +67,11 @@ impl Partitions {
         };
         // pandas prints a column of integers as `7.0` if it has a missing value.
         let number = |column| text(column).and_then(|text| whole(text.strip_suffix(b".0").unwrap_or(text)));
-        let (key, Some(partition)) = (text(0), number(1)) else { return };
+        let (key, Some(partition)) = (text(0), number(1)) else {
+            self.unread =
+                self.unread.take().or_else(|| text(1).filter(|text| !text.trim_ascii().is_empty()).map(lossy));
+            return;
+        };
         self.buffer.clear();
         self.buffer.extend((partition as u32).to_le_bytes());
         self.buffer.push(key.is_none().into());

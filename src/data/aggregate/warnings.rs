@@ -1,6 +1,6 @@
 //! The warnings that need the whole input.
 
-use alloc::vec::Vec;
+use alloc::{string::ToString, vec::Vec};
 
 use crate::data::{
     model::{Code, Form, Shape, Warning, WarningKind},
@@ -20,7 +20,9 @@ use crate::data::{
 /// assert_eq!((found[0].kind, &found[0].alternative[..]), (WarningKind::WholeLine, &[("form", "raw".into())][..]));
 /// ```
 pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
-    let mut all = shape.warnings.clone();
+    let mut all = Vec::from_iter(rest_unread(shape, table));
+    all.extend_from_slice(&shape.warnings);
+    all.extend(table.unread_partition.as_deref().map(|text| Warning::new(WarningKind::PartitionUnread, text)));
     let has = |code| table.notes.iter().any(|note| note.code == code);
     // Unlike `raw`, `kcat` still skips banner lines.
     let whole_lines = if table.passed > 0 { "kcat" } else { "raw" };
@@ -55,6 +57,15 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
         all.push(Warning::counting(WarningKind::Rejected, table.rows_unread));
     }
     all
+}
+
+/// Only quotes and brackets end the rows of a JSON collection, so one damaged row can take later ones with it.
+fn rest_unread(shape: &Shape, table: &Table) -> Option<Warning> {
+    let is_collection = matches!(shape.form, Form::JsonArray | Form::JsonArrayValues | Form::JsonMap);
+    let damage =
+        table.notes.iter().find(|note| matches!(note.code, Code::BrokenJson | Code::OtherJson | Code::RowTooLong));
+    let line = damage.filter(|_| is_collection && table.rows_read > 0)?.lines.first()?;
+    Some(Warning::new(WarningKind::RestUnread, &line.to_string()))
 }
 
 /// Whether a key has a colour code, a zero-width space or a byte order mark.

@@ -17,7 +17,7 @@ pub(crate) struct Named {
     pub(crate) learns: bool,
     found: Vec<Option<Vec<u8>>>,
     /// Whether a row goes over several lines, and has begun.
-    open: bool,
+    pub(crate) open: bool,
 }
 
 impl Named {

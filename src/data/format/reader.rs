@@ -390,22 +390,7 @@ impl Reader {
             Kind::Split if is_banner_among_fields(content) => return sink.pass(line),
             Kind::Named(_) | Kind::LengthPrefixed if is_banner(content) => return sink.pass(line),
             Kind::LengthPrefixed => return sink.note(line, Code::KeyLength),
-            Kind::ConsumerRecords => {
-                let mut records = consumer_record::records(content).peekable();
-                if records.peek().is_none() {
-                    sink.pass(line);
-                }
-                for record in records {
-                    self.cells.clear();
-                    consumer_record::split(record, &mut self.cells);
-                    if self.cells.count == 0 {
-                        sink.note(line, Code::TooFewFields);
-                    } else {
-                        sink.row(line, &self.cells);
-                    }
-                }
-                return;
-            }
+            Kind::ConsumerRecords => return self.take_consumer_records(line, content, sink),
             Kind::Lines => {
                 self.cells.clear();
                 self.cells.push(content, Empty::Null);
@@ -442,6 +427,8 @@ impl Reader {
             Kind::Named(named) => {
                 if named.line(content, &mut self.cells) {
                     sink.row(line, &self.cells);
+                } else if !named.open {
+                    sink.pass(line);
                 }
                 return;
             }
@@ -466,6 +453,23 @@ impl Reader {
             Some(code) => sink.note(line, code),
             None if core::mem::take(&mut self.header) => {}
             None => sink.row(line, &self.cells),
+        }
+    }
+
+    /// Hands over each `ConsumerRecord` in a log line as a row.
+    fn take_consumer_records(&mut self, line: u32, content: &[u8], sink: &mut dyn Sink) {
+        let mut records = consumer_record::records(content).peekable();
+        if records.peek().is_none() {
+            sink.pass(line);
+        }
+        for record in records {
+            self.cells.clear();
+            consumer_record::split(record, &mut self.cells);
+            if self.cells.count == 0 {
+                sink.note(line, Code::TooFewFields);
+            } else {
+                sink.row(line, &self.cells);
+            }
         }
     }
 

@@ -65,6 +65,10 @@ pub enum WarningKind {
     PartitionIgnored,
     /// Every key is a whole number with `.0`, as pandas writes an id column with gaps.
     FloatIds,
+    /// A JSON array or object of rows is damaged in the line that is the subject, so later rows may be missing or miscounted.
+    RestUnread,
+    /// The partition column has values that are not whole numbers. Their records count without a partition.
+    PartitionUnread,
 }
 
 impl WarningKind {
@@ -99,6 +103,8 @@ impl WarningKind {
         Self::BlankKeys,
         Self::PartitionIgnored,
         Self::FloatIds,
+        Self::RestUnread,
+        Self::PartitionUnread,
     ];
 
     /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
@@ -133,6 +139,8 @@ impl WarningKind {
             Self::BlankKeys => "blank-keys",
             Self::PartitionIgnored => "partition-ignored",
             Self::FloatIds => "float-ids",
+            Self::RestUnread => "rest-unread",
+            Self::PartitionUnread => "partition-unread",
         }
     }
 }

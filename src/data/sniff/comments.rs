@@ -33,7 +33,7 @@ impl Uncommented {
         }
         let lines: Vec<&[u8]> = head.unfolded().split(|byte| *byte == b'\n').map(without_return).collect();
         if !lines.iter().any(|line| is_marked(line)) {
-            return None;
+            return Self::below_messages(head, &lines, options);
         }
         let unmarked = lines.iter().filter(|line| !is_blank(line) && !is_marked(line)).count();
         let rest = head.without(0, &if unmarked > 1 { is_marked } else { is_remark });
@@ -58,12 +58,29 @@ impl Uncommented {
         if lines_above == 0 && marker == 0 && !lines.iter().any(|line| is_comment(line)) {
             return None;
         }
-        let above =
-            head.unfolded().split_inclusive(|byte| *byte == b'\n').take(top).map(<[u8]>::len).sum::<usize>() + marker;
+        let above = length_of_top(head, top) + marker;
         let head = head.without(above, &is_comment);
         let dialect = if comments.is_some() { Dialect { comments, ..dialect } } else { head.dialect_for(options) };
         Some(Self { head, dialect, above, lines_above })
     }
+
+    /// A script's output: a few messages, and then one line with a JSON array of strings.
+    fn below_messages(head: &Head, lines: &[&[u8]], options: &Options) -> Option<Self> {
+        const MAX_MESSAGES: usize = 5;
+        let top = lines.iter().rposition(|line| !is_blank(line)).filter(|top| (1..=MAX_MESSAGES).contains(top))?;
+        let is_message = |line: &&[u8]| line.contains(&b' ') && !line.iter().any(|byte| b"\"[{\t".contains(byte));
+        if options.form.is_some() || !lines[top].starts_with(b"[\"") || !lines[..top].iter().all(is_message) {
+            return None;
+        }
+        let above = length_of_top(head, top);
+        let head = head.without(above, &|_| false);
+        Some(Self { dialect: head.dialect_for(options), head, above, lines_above: top as u32 })
+    }
+}
+
+/// The number of bytes in the first lines.
+fn length_of_top(head: &Head, lines: usize) -> usize {
+    head.unfolded().split_inclusive(|byte| *byte == b'\n').take(lines).map(<[u8]>::len).sum()
 }
 
 fn without_return(line: &[u8]) -> &[u8] {

@@ -181,6 +181,7 @@ impl Head {
                 {
                     Form::JsonArray
                 }
+                b'[' if first.starts_with(b"[\"") && length(first).is_none() => Form::JsonArrayValues,
                 b'[' => [Form::JsonArray, Form::JsonArrayValues].into_iter().find(is_good)?,
                 _ => return None,
             }))
