@@ -47,6 +47,8 @@ impl View {
         let note = if is_command {
             let reason = if redis.command.spans_slots() { "page.tags.noFix" } else { "page.tags.oneSlot" };
             (untagged.is_none() && redis.command.mended.is_none()).then_some(reason)
+        } else if redis.command.mended.is_some() {
+            None
         } else {
             redis.tagging.as_ref().filter(|tagging| !tagging.can_rename).map(|tagging| match tagging.groups {
                 _ if tagging.split > 0 || tagging.question().is_some() => "page.tags.choose",

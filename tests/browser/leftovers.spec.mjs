@@ -22,9 +22,10 @@ test('a listed key with a weight says that it adds to it, and two spaces stay tw
   await expect(page.getByText('Enter adds weight to “oslo”')).toBeVisible();
 });
 
-test('a scan among Kafka keys offers the Redis tab', async ({ page }) => {
+test('a scan that is added to Kafka keys offers the Redis tab', async ({ page }) => {
   await open(page, `${OWN}&topics=1&rows=acme;globex`, false);
   await paste(page, '$ redis-cli --scan\nuser:1:a\nuser:1:b\nuser:2:a\nuser:2:b\n');
+  await act(page, 'add-instead').click();
   await act(page, 'open-redis').click();
   await expect(page.getByRole('tab', { name: 'Redis' })).toHaveAttribute('aria-selected', 'true');
 });

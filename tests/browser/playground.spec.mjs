@@ -179,7 +179,9 @@ test("every main chart names the reader's key, and the result says where it goes
     const totals = await figure.locator('.result').textContent();
     await page.evaluate(() => (window.drawn = ''));
     await figure.getByRole('textbox').fill('user-40');
-    await expect(figure.locator('.result')).toHaveText(new RegExp(`^${result}.* ${totals}$`));
+    await expect(figure.locator('.result')).toHaveText(
+      new RegExp(`^${result}.* ${totals.replace(/\d+ pairs/, 'the other $&')}$`),
+    );
     expect(await page.evaluate(() => window.drawn), fields).toContain('user-40');
   }
 });

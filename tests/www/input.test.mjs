@@ -100,7 +100,7 @@ function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed, has
   const isNew = isFirst && !before.isExample && before.settings.topics === 1;
   const opensLoad = input.isTable ? before.isExample || isNew : input.isWeighted && isNew;
   let { panel } = before.settings;
-  if (!isPanelFixed && input.isScan && isFirst) panel = 'redis';
+  if (!isPanelFixed && input.isScan) panel = 'redis';
   if (!isPanelFixed && opensLoad && panel === 'mapping') panel = 'load';
   assert.equal(after.settings.panel, panel);
   if (chosen.has('redis.a') && !input.isScan && !keepsOne)
@@ -165,12 +165,16 @@ const ACTS = {
       );
     return input;
   },
-  async paste({ page, one, log, model }) {
+  async paste({ page, one, log, model }, { settings }) {
     const input = log(one(model.isPlayground ? LISTS : IMPORTS));
     const { text, keys, isFile = false, isTable = false } = input;
     await page.paste(isFile ? new File([text], 'keys.txt') : text, one([{}, { into: 'list' }]));
     if (model.isPlayground) model.typed.push(...keys);
-    if (model.isPlayground || !(model.hasExampleKeys || isFile || isTable || !model.canJoin)) add(model, keys, text);
+    const withColons = [...model.keys].filter((key) => key?.includes(':'));
+    const hasRedisKeys = (settings.panel === 'redis' && !model.isTable) || 2 * withColons.length > model.keys.size;
+    const isOtherJob = input.isScan && !hasRedisKeys;
+    if (model.isPlayground || !(model.hasExampleKeys || isOtherJob || isFile || isTable || !model.canJoin))
+      add(model, keys, text);
     else replace(model, keys, { isFile, isTable });
     return input;
   },

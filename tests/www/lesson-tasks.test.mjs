@@ -60,7 +60,7 @@ test('a fix that sets one suitable field becomes a task, which its value solves'
     ['b=6&members=9', 'members=6', 'consumers.idle'],
     ['b=6&members=4&assignor=roundrobin', 'assignor=range', 'consumers.keysTogether of consumers.keys'],
     ['panel=redis', 'tags=on', 'redis.together of redis.pairs'],
-    ['panel=load&workload=ecommerce&a.key=region', 'a.key=customer', 'load.a.overall.busiestShare'],
+    ['panel=load&workload=orders&a.key=region', 'a.key=customer', 'load.a.overall.busiestShare'],
   ]) {
     const links = [withValues(''), withValues(change.split('=')[1]), 'v1:lesson.page=solution'];
     const solved = links.map((link) => open(own(fields, change, figure), link).attempt?.isSolved);

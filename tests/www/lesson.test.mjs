@@ -105,7 +105,7 @@ test("a link holds the place, and the scenario of the step beside it", () => {
   const link = linkOf(place, "v1:b=7", "v1:lang=id&theme=dark&a=3");
   assert.equal(link, "v1:lesson=partitions&lesson.step=3&lesson.guess=2&lesson.change=1&view=present&b=7&lang=id&theme=dark");
   assert.deepEqual(placeIn(link), place);
-  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", steps: "", step: 1, guess: null, choice: null, change: 0, page: "", inRoom: false, presents: false, own: "" });
+  assert.deepEqual(placeIn("v1:lesson.step=x&lesson=a%2"), { lesson: "a%2", steps: "", step: 1, guess: null, choice: null, change: 0, page: "", values: "", inRoom: false, presents: false, own: "" });
   assert.equal(work(link).settings.b.partitions, 7);
   assert.deepEqual(work(link).issues, []);
 });
@@ -218,7 +218,7 @@ const ownStep = (fields) => written(JSON.stringify({ steps: [{ question: "?", ..
 
 /** A reveal's panel and headline, its charts, and the values that it assumes. */
 function revealed(step, change = step.proof) {
-  const { states, reports, unset } = english.open(step);
+  const { states, reports, unset } = english.open(step, step.retired?.includes(change) ? `v1:lesson.guess=0&lesson.change=${change}` : "v1:");
   const { headline, link } = states.find((state) => state.change === change);
   return { text: `${reports[change].settings.panel}: ${plain(headline)}`, hasChart: english.describe(link).hasChart, unset, report: reports[change] };
 }

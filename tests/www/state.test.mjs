@@ -247,7 +247,7 @@ test('a typed list can be split only while it is among the keys', async () => {
 
 test('new keys never run into a last line that lacks its end', async () => {
   const page = new Page().do({ type: 'new' }).type('a, b').do({ type: 'type', keys: 'a, b\nx\ny' });
-  retype(page.actions, 'a, b', ['a', 'b']);
+  retype(page.actions, ['a, b'], ['a', 'b']);
   assert.equal(page.do().text, 'x\ny\na\nb\n');
   assert.equal((await page.do({ type: 'undo' }).paste('p\nq\n')).text, 'a, b\nx\ny\np\nq\n');
 });

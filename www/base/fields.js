@@ -131,3 +131,5 @@ export function encodeValue(text) {
 
 /** The link field that says that the keys lack rejected rows. */
 export const REJECTED = 'rejected';
+/** The link fields that describe keys on top of the literal ones. */
+export const DESCRIPTION = ['patterns', 'shares'];

@@ -7,10 +7,12 @@ import { classify, enterAll, retype } from './enter.js';
 import { isImport, isSensitive, linesOf, listedKeys } from './typed.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
-/** The lines to enter instead, and the ids of its messages. @typedef {{lines: string[], action: string, note?: string}} Reading */
+/** The lines to enter instead, and the ids of its messages. @typedef {{lines: string[], action: string, note?: string, isForAll?: boolean}} Reading */
 
-/** As in `1,000`, `Main Street, 24` and `38.7,-9.1`, but not `acme,70`. */
-const DOUBTFUL_WEIGHT = /^([\d.+-]+,|[^"]*,[ -]+)[\d.]+$/;
+/** As in `1,000`, `Rp1.500,50`, `Main Street, 24` and `38.7,-9.1`, but not `acme,70`. */
+const DOUBTFUL_WEIGHT = /^((Rp|\p{Sc})? ?[\d.+-]+,|[^"]*\d\.\d{3},|[^"]*,[ -]+)[\d.]+$/u;
+/** As in `jakarta 70`. */
+const TRAILING_NUMBER = /^([^",]*\p{L}[^",\s]*) +(\d+(?:\.\d{1,2})?)$/u;
 
 /** @param {Actions} actions @param {string} line @param {boolean} isAdded or else it is being typed @returns {Reading | null} */
 function otherReading(actions, line, isAdded) {
@@ -22,6 +24,15 @@ function otherReading(actions, line, isAdded) {
     return !actions.can().reader && kind === 'refused' && isImport(line) && !isSensitive(line) ? whole : null;
   if (key !== line && DOUBTFUL_WEIGHT.test(line)) return { ...whole, note: 'page.weight' };
   if (/^"[^",<]+"$/.test(line)) return { ...whole, note: 'page.quotes' };
+  if (/^null(,[\d.]+)?$/i.test(line))
+    return { lines: [line.slice('null'.length) || ',1'], action: 'page.toNull', note: 'page.nullText' };
+  if (key === line && TRAILING_NUMBER.test(line))
+    return {
+      lines: [line.replace(TRAILING_NUMBER, '$1,$2')],
+      action: 'page.toWeights',
+      note: 'page.number',
+      isForAll: true,
+    };
   if (!key || key === key.trim()) return null;
   return { lines: [line.replace(key, () => key.trim())], action: 'page.trim', note: 'page.space' };
 }
@@ -31,6 +42,18 @@ export function doubtfulLine(actions, count) {
   const isDoubtful = (/** @type {string} */ line) =>
     otherReading(actions, line, true) && linesOf(actions.text()).includes(line);
   return actions.typed().slice(0, count).find(isDoubtful) ?? '';
+}
+
+/** Gives every typed line that has this other reading that reading. @param {Actions} actions @param {string} [action] */
+function retypeAll(actions, action) {
+  const listed = linesOf(actions.text());
+  const readingOf = (/** @type {string} */ line) => otherReading(actions, line, true);
+  const added = listed.filter((line) => actions.typed().includes(line) && readingOf(line)?.action === action);
+  retype(
+    actions,
+    added,
+    added.flatMap((line) => readingOf(line)?.lines ?? []),
+  );
 }
 
 export class Correction {
@@ -52,10 +75,11 @@ export class Correction {
   /** @param {string} text in the input; without one, it is about a line that was just added @param {import('../base/words.js').Words} words */
   update(text, words) {
     const line = text || doubtfulLine(this.#actions, this.entered);
-    const { lines = [], action, note } = (line && otherReading(this.#actions, line, !text)) || {};
+    const { lines = [], action, note, isForAll } = (line && otherReading(this.#actions, line, !text)) || {};
     this.#apply = () => {
       if (text) enterAll(this.#actions, lines);
-      else retype(this.#actions, line, lines);
+      else if (isForAll) retypeAll(this.#actions, action);
+      else retype(this.#actions, [line], lines);
       if (this.entered > 1) this.entered += lines.length;
     };
     this.element.hidden = !action;

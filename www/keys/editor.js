@@ -1,9 +1,11 @@
 // The keys as text to type or paste into, with export commands and generated events.
 
+import { DESCRIPTION, pickFields } from '../base/fields.js';
 import { hasColumns } from '../base/table.js';
 import { IssueText } from '../ui/controls.js';
 import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { DrawBox } from './draw.js';
+import { enterAll } from './enter.js';
 import { Recipes } from './recipes.js';
 import { isImport, needsClassifying } from './typed.js';
 
@@ -39,6 +41,10 @@ export class KeyEditor {
   #accepted = new Set();
   /** The numbers of the typed lines that are not keys. @type {number[]} */
   #skipped = [];
+  /** The lines and the link's patterns and shares when the text was last brought up to date. */
+  #shown = { lines: new Set(['']), description: '' };
+  /** Whether the text has added patterns or shares to those. */
+  #isDescribing = false;
   text = exactField('textarea', { rows: 12, wrap: 'off', 'data-field': 'rows' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./entry.js').Receiver} imports */
@@ -90,9 +96,27 @@ export class KeyEditor {
   #send(lines, skipped) {
     this.#isTyped = true;
     this.#skipped = skipped.map((line) => lines.indexOf(line) + 1);
-    const keys = lines.map((line) => (skipped.includes(line) ? '' : line)).join('\n');
+    const describing = this.#describing(lines.filter((line) => !skipped.includes(line)));
+    const keys = lines.map((line) => (skipped.includes(line) || describing.includes(line) ? '' : line)).join('\n');
     if (hasColumns(this.#actions.report())) this.#imports.run?.((importer) => importer.retype(keys));
+    else if (describing.length > 0 || this.#isDescribing)
+      this.#actions.asOneStep(() => this.#describe(keys, describing));
     else this.#actions.send({ type: 'type', keys }, 'rows');
+  }
+
+  /** The new lines that are patterns or shares. @param {string[]} lines */
+  #describing(lines) {
+    if (hasColumns(this.#actions.report())) return [];
+    return this.#actions.splitList(lines.filter((line) => !this.#shown.lines.has(line)).join('\n'))?.describing ?? [];
+  }
+
+  /** @param {string} keys @param {string[]} describing replace those that the text had before */
+  #describe(keys, describing) {
+    this.#isDescribing = describing.length > 0;
+    this.#actions.send({ type: 'type', keys }, 'rows');
+    this.#actions.send({ type: 'describe', text: this.#shown.description, keys: null }, 'rows');
+    const issues = enterAll(this.#actions, describing);
+    if (issues.length > 0) this.#actions.notify(issues.join(' '));
   }
 
   /** @param {ClipboardEvent} event */
@@ -117,7 +141,7 @@ export class KeyEditor {
   }
 
   /** Shows the keys, unless they came from this text. @param {Now} now */
-  #showKeys({ state: { scenario }, report: { keys, settings } }) {
+  #showKeys({ state: { scenario }, report: { keys, settings, link } }) {
     const source = [scenario.data, settings.workload, settings.events, settings.seed, keys.distinct, keys.weight];
     if (source.every((part, index) => part === this.#source[index])) return;
     this.#source = source;
@@ -128,6 +152,9 @@ export class KeyEditor {
     this.text.hidden = text === null || text.length > MAX_TEXT;
     this.text.value = this.text.hidden ? '' : (text ?? '');
     this.#accepted = new Set(this.text.value.split('\n'));
+    const description = [...DESCRIPTION.map((field) => `${field}=`), ...pickFields(link, DESCRIPTION)].join('&');
+    this.#shown = { lines: new Set(this.#accepted), description };
+    this.#isDescribing = false;
     this.#skipped = [];
   }
 

@@ -75,9 +75,9 @@ export const enterAll = (actions, lines) =>
     }),
   );
 
-/** Replaces an added line by others. @param {Actions} actions @param {string} added @param {string[]} lines */
+/** Replaces added lines by others. @param {Actions} actions @param {string[]} added @param {string[]} lines */
 export function retype(actions, added, lines) {
-  const others = linesOf(actions.text()).filter((line) => line !== added);
+  const others = linesOf(actions.text()).filter((line) => !added.includes(line));
   actions.asOneStep(() => {
     actions.send({ type: 'amend', keys: bytesOf(others.join('\n')) }, 'rows');
     actions.send({ type: 'append', text: 'pin=' });

@@ -12,7 +12,7 @@ import { FEW, totalOf } from './listing.js';
 import { Offer } from './offer.js';
 import { columnsOf } from './places.js';
 import { PlaceCells, placeTexts } from './row.js';
-import { isImport, listedKeys } from './typed.js';
+import { isImport, linesOf, listedKeys } from './typed.js';
 import { acceptUndo } from './undo.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -94,6 +94,8 @@ export class Entry {
     const paste = (/** @type {Event} */ event, /** @type {string} */ text) => {
       if (!isImport(text)) return;
       event.preventDefault();
+      // Without a reader, the lines act as typed.
+      if (!actions.can().reader) this.#correction.entered = linesOf(text).length;
       imports.receive(text, { into: 'list' });
     };
     const openFile = () => {

@@ -25,7 +25,13 @@ function open(actions, panel) {
 function classified({ name, isRedis, extra, shape: { columns, header, proposal }, table }) {
   const counted = columns[0].name.startsWith('v1:') ? columns[0].name : '';
   const [isWeighted, isGuessed] = [typeof proposal.weight === 'number', table.isKeyGuessed && !counted];
-  const facts = { isFile: name !== '', isScan: isRedis, isGuessed, format: table.keyFormat };
+  const facts = {
+    isFile: name !== '',
+    isScan: isRedis,
+    isLong: table.rowsRead > FEW,
+    isGuessed,
+    format: table.keyFormat,
+  };
   if (table.seen || counted) return { ...facts, kind: 'records', counted };
   const isTable = columns.length > (isWeighted && !header ? 2 : 1) || extra?.length || table.candidates.length;
   return { ...facts, kind: isTable ? 'table' : 'list', isWeighted };
@@ -47,7 +53,13 @@ export function applyDescribing(actions, { describing = [] }) {
 const take = (actions, next, input, earlier) =>
   actions.asOneStep(() => {
     const isWeighted = input.isWeighted || next.describing?.some((line) => actions.parseLine(line)?.share !== null);
+    const [effect, usual] = [input, { ...input, isScan: false, isLong: false }].map(
+      (one) => actions.decide(one).effect,
+    );
     const joined = actions.take({ ...input, isWeighted }, { earlier });
+    next.replacement = effect === 'replace' && usual === 'add' ? {} : undefined;
+    // The offer to add it takes the place of the usual notice.
+    if (next.replacement) actions.notify('');
     applyDescribing(actions, next);
     return joined;
   });

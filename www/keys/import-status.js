@@ -56,6 +56,10 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
 const redisOffer = (words) =>
   el('p', {}, el('span', {}, words.text('import.mayBeRedis')), button('open-redis', words.text('import.openRedis')));
 
+/** @param {Words} words */
+const addOffer = (words) =>
+  el('p', {}, el('span', {}, words.text('page.replaced')), button('add-instead', words.text('import.addInstead')));
+
 /** The diagnostics of the rows that were read, in one paragraph. @param {Import} current @param {Words} words */
 function notesLine({ table }, words) {
   // If no row was read, the first is the failure.
@@ -148,6 +152,7 @@ export class ImportStatus {
     else if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
     else if (act === 'assign') this.importer.assign(pressed.value);
     else if (act === 'assign-new') this.importer.assignToNewTopic();
+    else if (act === 'add-instead') this.importer.addInstead();
     else if (act === 'combine') this.importer.combine();
     else if (act === 'open-redis') this.#actions.edit('panel', 'redis');
     else if (act === 'review') this.#openReview();
@@ -205,6 +210,7 @@ export class ImportStatus {
     patch(this.source, this.#sourceParts(current, name, progress ? '' : line, now));
     patch(this.warnings, [
       ...failed(),
+      ...(current.replacement ? [addOffer(words)] : []),
       ...notesLine(current, words),
       ...(current.mayBeRedis && !progress ? [redisOffer(words)] : []),
       ...(warning ? [warningLine(warning, words)] : []),

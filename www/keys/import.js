@@ -24,7 +24,9 @@ import { linesOf } from './typed.js';
  * @property {boolean} [isSheet]
  * @property {boolean} [mayBeRedis] whether to offer the Redis tab for them
  * @property {boolean} [isRedis] whether the keys look like Redis keys
- * @property {'replace'} [asked] set for a paste over the editor's text
+ * @property {'add' | 'replace'} [asked] by *Add instead*, or by a paste over the editor's text
+ * @property {string} [text] as it was pasted
+ * @property {{link?: string}} [replacement] set if it replaced keys that it can be added to, while the scenario keeps this link
  * @property {string[]} [describing] the patterns and shares that were pasted among the keys
  * @property {Uint8Array | null} [joined] the keys that it was added to
  * @property {boolean} [hadRejected] whether the keys before it lacked rejected rows

@@ -75,16 +75,17 @@ export class Importer {
   /**
    * Reads pasted text, a drop or a file.
    * @param {Blob | string} source
-   * @param {{topic?: string, into?: 'list' | 'editor', isCommand?: boolean}} [target] the topic that records belong to, or the field that was pasted into
+   * @param {{topic?: string, into?: 'list' | 'editor', isCommand?: boolean, asked?: 'add'}} [target] the topic that records belong to, or the field that was pasted into
    */
-  receive(source, { topic, into, isCommand } = {}) {
+  receive(source, { topic, into, isCommand, asked } = {}) {
     const isText = typeof source === 'string';
     /** @type {Import} */
     const next = {
       blob: isText ? new Blob([source]) : source,
       name: source instanceof File ? source.name : '',
       options: {},
-      asked: into === 'editor' ? 'replace' : undefined,
+      asked: into === 'editor' ? 'replace' : asked,
+      text: isText ? source : undefined,
       topic: topicsIn(this.#actions).find(({ id }) => id === topic),
     };
     const earlier = this.current;
@@ -93,7 +94,10 @@ export class Importer {
       signal.throwIfAborted();
       if (next.describing && text === '') {
         this.#import = null;
-        return applyDescribing(this.#actions, next);
+        return this.#actions.asOneStep(() => {
+          if (next.asked === 'replace') this.#actions.take({ kind: 'list', asked: 'replace' });
+          applyDescribing(this.#actions, next);
+        });
       }
       const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
       if (fault) {
@@ -113,11 +117,12 @@ export class Importer {
         // Output ends an example, even one whose keys were edited.
         if (this.#actions.isExample() && found.kind !== 'redis-command') this.#actions.replacing(add);
         else add();
-        this.#import = null;
+        // A command leaves a file's keys, and so its name and columns.
+        this.#import = found.kind === 'redis-command' && earlier?.table?.rowsRead ? earlier : null;
         return;
       }
-      next.isRedis =
-        found.kind === 'redis-keys' && (this.#actions.hasExampleKeys() || !this.#actions.report()?.keys.distinct);
+      const hasOwnKeys = !this.#actions.hasExampleKeys() && this.#actions.report()?.keys.distinct;
+      next.isRedis = found.kind === 'redis-keys' && (!hasOwnKeys || (isText && !next.asked));
       next.mayBeRedis = (found.mayBeRedis || found.kind === 'redis-keys') && !next.isRedis && !this.#isOnRedis;
       next.blob = found.extracted === undefined ? await unescaped(blob, next.name) : new Blob([found.extracted]);
       next.topicName = found.value;
@@ -142,14 +147,15 @@ export class Importer {
         (isOverruled && table.warnings.length + table.notes.length > 0) ||
         table.rowsUnread > 0 ||
         (shape.form === 'lines' && /[,\t]/.test(text));
-      if ((into && table.warnings.length === 0 && !next.mayBeRedis) || isMixed) this.#import = null;
+      if (!isMixed && !(into && table.warnings.length === 0 && !next.mayBeRedis)) return;
+      this.#import = next.replacement ? Object.assign(next, { shape: undefined, table: undefined }) : null;
     });
     return isText ? this.#actions.pending(done) : done;
   }
 
   /** Moves the patterns and shares of a list of keys to the import, and returns the text to read. @param {Import} next @param {string} text */
   async #withoutDescribing(next, text) {
-    const { describing, rest = '' } = (!next.asked && this.#actions.splitList(text)) || {};
+    const { describing, rest = '' } = this.#actions.splitList(text) ?? {};
     if (!describing || (rest && !areKeys(await this.#reader.detect(rest)))) return text;
     Object.assign(next, { describing, blob: new Blob([rest]) });
     return rest;
@@ -170,6 +176,15 @@ export class Importer {
     this.#actions.take({ kind: 'recording', bytes: all.bytes }, { field: 'link' });
     this.#import = null;
     return true;
+  }
+
+  /** Restores the keys that the last paste replaced, and adds it to them. */
+  async addInstead() {
+    const { replacement, text } = this.current ?? {};
+    if (!replacement || !text) return;
+    this.#actions.send({ type: 'undo' }, 'link');
+    this.#actions.current();
+    await this.receive(text, { asked: 'add' });
   }
 
   /** Reads the same source again. @param {Options} changes @param {number[]} [extra] the columns to keep besides the key */
@@ -243,6 +258,7 @@ export class Importer {
     if (!last || last.previous === report) return;
     this.#fingerprint = fingerprintOf(report);
     if (last.previous !== undefined) [last.fingerprint, last.previous] = [this.#fingerprint, undefined];
+    if (last.replacement && (last.replacement.link ??= report.link) !== report.link) last.replacement = undefined;
     last.mayBeRedis &&= !this.#isOnRedis;
     this.#followCandidates(report);
     const { topic, shape } = last;

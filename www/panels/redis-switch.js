@@ -65,9 +65,10 @@ export class RedisSwitch {
     const { isCommand = false, untagged, note = '', transaction } = this.#actions.tagTarget() ?? {};
     this.#command = now.draft('redis.command') ?? report.redis.command.text;
     this.#tags.hidden = !hasEffect && !isCommand;
-    this.#note.hidden = note === '';
+    const isRenamed = isCommand && this.#originals.has(report.redis.command.text);
+    this.#note.hidden = note === '' && !isRenamed;
     this.#link.hidden = !transaction;
-    setText(this.#reason, note);
+    setText(this.#reason, isRenamed ? words.text('page.tags.migrate') : note);
     setText(this.#link, words.text('page.tags.transaction'));
     setAttribute(this.#switch, 'aria-disabled', isCommand && note ? 'true' : null);
     setAttribute(this.#switch, 'aria-checked', String(isCommand ? Boolean(untagged) : isOn));

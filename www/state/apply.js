@@ -1,6 +1,6 @@
 // Applies input to a scenario, as `decide` has decided.
 
-import { REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
+import { DESCRIPTION, REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { owned } from './own.js';
 import * as scenarios from './scenario.js';
@@ -28,7 +28,7 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
   // Records may be another topic's, so those of the first file stay.
   const next = kind === 'records' && !counted ? scenario : scenarios.withoutRecords(scenario);
   return {
-    ...withFields(scenarios.without(next, [...scenarios.DESCRIPTION, 'redis.families']), fields),
+    ...withFields(scenarios.without(next, [...DESCRIPTION, 'redis.families']), fields),
     typed: [],
     statedFormat: format,
   };

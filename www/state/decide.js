@@ -17,6 +17,7 @@ import { guessesReading } from './prefixes.js';
  * @property {boolean} [fitsFormats] whether the topics' key formats accept its keys
  * @property {boolean} [isWeighted]
  * @property {boolean} [isFile]
+ * @property {boolean} [isLong] whether a list has more lines than anyone would type
  * @property {boolean} [isScan] whether the keys are complete Redis keys
  * @property {boolean} [isGuessed] whether the key column is a guess
  * @property {boolean} [isReread] whether it was read before, with other options
@@ -50,6 +51,13 @@ export const isExample = ({ scenario: { example, edited }, listsCommand }) =>
 /** @param {Situation} situation */
 const hasKeys = ({ report: { keys } }) => keys.distinct + keys.leftOut > 0;
 
+/** Whether the keys are a list in the Redis tab, or most have a Redis key's colons. @param {Situation} situation */
+function hasRedisKeys({ report }) {
+  const { rows } = report.keys;
+  if (report.settings.panel === 'redis' && !hasColumns(report)) return true;
+  return 2 * rows.filter(({ key }) => key?.includes(':')).length > rows.length;
+}
+
 /** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
 function effectOfKey(situation, { key, known, asked }) {
   const { scenario, report, can } = situation;
@@ -63,14 +71,15 @@ function effectOfKey(situation, { key, known, asked }) {
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
-function effectOfList(situation, { asked, isFile, format }) {
+function effectOfList(situation, { asked, isFile, isScan, isLong, format }) {
   const [{ data, statedFormat }, { settings }] = [situation.scenario, situation.report];
   // Binary keys and text keys have no common format.
   if (format || statedFormat) return 'replace';
   if (asked) return asked;
   if (isExample(situation)) return 'replace-example';
   const isList = settings.columns.length <= 1 && !settings.workload && !(data.recording && data.rows?.length === 0);
-  return isList && !isFile ? 'add' : 'replace';
+  const isOtherJob = isScan ? hasKeys(situation) && !hasRedisKeys(situation) : isLong && hasColumns(situation.report);
+  return isList && !isFile && !isOtherJob ? 'add' : 'replace';
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */

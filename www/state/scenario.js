@@ -1,6 +1,7 @@
 // A scenario as one immutable value, and the changes that can be made to it. No function here touches the DOM or the engine.
 
 import {
+  DESCRIPTION,
   REJECTED,
   bytesOf,
   fieldNames,
@@ -168,9 +169,6 @@ export function withoutRecords(scenario) {
   const fields = ['redis.linked', ...fieldNames(linkOf(scenario)).filter((field) => field.endsWith('.seen'))];
   return { ...without(scenario, fields), data: { ...scenario.data, rows } };
 }
-
-/** The link fields that describe keys on top of the literal ones. */
-export const DESCRIPTION = ['patterns', 'shares'];
 
 /** Gives a topic its records, or takes them away. @param {Scenario} scenario @param {string} topic @param {Uint8Array | null} records @returns {Scenario} */
 export function withRecords(scenario, topic, records) {
