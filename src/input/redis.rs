@@ -77,7 +77,8 @@ fn read_session(lines: &[&str], output: &mut Output) {
 /// The keys of a session of `CLUSTER KEYSLOT` commands, one per line.
 pub fn keyslot_arguments(lines: &[&str]) -> Option<String> {
     let mut keys = String::new();
-    for line in lines.iter().filter(|line| !SLOT_REPLY.is_match(line) && !START_OR_END.is_match(line)) {
+    let is_framing = |line: &str| !KEYSLOT.is_match(line) && (SLOT_REPLY.is_match(line) || START_OR_END.is_match(line));
+    for line in lines.iter().filter(|line| !is_framing(line)) {
         let [argument] = KEYSLOT.groups(line)?;
         let key = match pasted::shell(line.as_bytes()) {
             Some(words) => words.into_iter().nth(2)?,

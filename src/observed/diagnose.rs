@@ -285,6 +285,12 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
+    /// The id of a topic's producer client: from a configuration, or else as the user selected it.
+    fn client(&self, topic: &ObservedTopic) -> Option<String> {
+        let configured = self.observations.config.as_ref().and_then(|config| config.client);
+        configured.map(String::from).or_else(|| (self.context.client)(topic))
+    }
+
     /// How a topic's load is spread, and the user's sample of its busiest partition.
     fn spread(&self, topic: &ObservedTopic) -> (Spread, Option<Sample>) {
         let sample = (self.context.sample)(topic, Stats::of(topic.load()).top as u32);
@@ -366,6 +372,7 @@ impl Diagnosis {
         const LOST_INPUT: &[Note] = &[
             Note::SkippedLines,
             Note::UnreadCommands,
+            Note::LineLimit,
             Note::SizeLimit,
             Note::GroupLimit,
             Note::OtherSeries,

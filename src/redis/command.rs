@@ -24,7 +24,7 @@ pub use keys::Keys;
 pub(super) use keys::mark;
 
 /// One line for each pair of a kind of keys and a number of words: the servers by their discriminants where not all know it
-/// (6 is Redis 8.10, which is not simulated), a letter for [`Keys`], the arity, `|` and the container of subcommands, then the names. Text, because that is the smallest form to send to a browser.
+/// (6 and 7 are Redis 8.10 and 8.12, which are not simulated), a letter for [`Keys`], the arity, `|` and the container of subcommands, then the names. Text, because that is the smallest form to send to a browser.
 const TABLE: &str = include_str!("command/table.txt");
 
 /// A Redis command or subcommand, as listed in the command table.
@@ -117,7 +117,7 @@ pub fn find(words: &[Vec<u8>]) -> Found {
 
 /// Looks up the command that `words` starts with in one server's command table, ignoring case.
 ///
-/// `words` is the command name followed by its arguments. The newest Redis also stands in for 8.10, which is not recorded.
+/// `words` is the command name followed by its arguments. The newest Redis also stands in for later ones, which are not recorded.
 ///
 /// ```
 /// use copartition::redis::{command::{Found, find_on}, server::Server};
@@ -127,7 +127,9 @@ pub fn find(words: &[Vec<u8>]) -> Found {
 /// assert!(matches!(find_on(Server::Redis8_2, &words), Found::Command(_)));
 /// ```
 pub fn find_on(server: Server, words: &[Vec<u8>]) -> Found {
-    find_among(words, |command| command.is_of(server) || (server == Server::Redis8_8 && command.is_later()))
+    find_among(words, |command| {
+        command.is_of(server) || (server == Server::Redis8_8 && command.later_version().is_some())
+    })
 }
 
 impl Server {
@@ -178,9 +180,9 @@ impl Command {
         self.servers >> server as u8 & 1 == 1
     }
 
-    /// Whether it came with Redis 8.10, after every recorded server.
-    pub(crate) const fn is_later(&self) -> bool {
-        self.servers == 1 << Server::ALL.len()
+    /// The version of Redis that it came with, if that is after every recorded server.
+    pub(crate) fn later_version(&self) -> Option<&'static str> {
+        ["8.10", "8.12"].get((self.servers.trailing_zeros() as usize).checked_sub(Server::ALL.len())?).copied()
     }
 
     /// Whether the command's arity allows this number of words, including the command name.

@@ -2,6 +2,7 @@
 
 use super::{
     Overall, Report,
+    fix::group::library_without_assignor,
     kind::{CheckKind, VerdictKind},
     load::KeyCandidate,
     panel::{self, consumers::ConsumersAnswer, load::LoadAnswer},
@@ -37,6 +38,10 @@ pub(crate) enum Reservation {
     SaltedJoin,
     /// The assignor splits partition numbers that the given keys of topics A and B do not have.
     SplitElsewhere,
+    /// The producers' library, which the consumers are assumed to use, lacks the assignor.
+    MissingAssignor,
+    /// A joined topic has records without a key. Topic A's are never stored, and topic B's miss.
+    NullKeys,
     /// Keys match, but their topics are not co-partitioned.
     ByChance,
     /// The recommended partition count rests on an assumed number of consumers.
@@ -59,7 +64,9 @@ impl Report {
         let is_clear = panel::computed_answer(self, panel).severity() == Tone::Good;
         let has_join = self.settings.is_joined_by_key();
         let skipped = (is_clear && self.keys.skipped_keys() > 0).then_some(Reservation::SkippedKeys);
-        let skipped = skipped.or((is_clear && self.load.has_rejected_rows).then_some(Reservation::RejectedRows));
+        let seems_even =
+            is_clear || (panel == Panel::Load && matches!(panel::load::answer(self), LoadAnswer::SmallSample));
+        let skipped = skipped.or((seems_even && self.load.has_rejected_rows).then_some(Reservation::RejectedRows));
         match panel {
             Panel::Load => skipped.or_else(|| self.about_load()),
             Panel::Consumers => match panel::consumers::answer(self) {
@@ -71,8 +78,9 @@ impl Report {
                     self.reservation_about_match()
                         .or(differs.then_some(Reservation::ByChance))
                         .or_else(|| self.about_join())
+                        .or_else(|| self.about_library())
                 }
-                _ => None,
+                _ => (is_clear && self.joins_null_keys()).then_some(Reservation::NullKeys),
             },
             Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Records
                 if panel == self.panel() && self.has_all_clear() =>
@@ -132,7 +140,25 @@ impl Report {
     }
 
     fn about_join(&self) -> Option<Reservation> {
-        self.has_salted_join().then_some(Reservation::SaltedJoin).or_else(|| self.about_assignment())
+        self.has_salted_join()
+            .then_some(Reservation::SaltedJoin)
+            .or_else(|| self.about_assignment())
+            .or(self.joins_null_keys().then_some(Reservation::NullKeys))
+    }
+
+    /// The share of a topic's traffic that has a null key.
+    pub(crate) fn null_key_share(&self, topic: TopicId) -> f64 {
+        self.load.topic(topic).traits.keyless_share.max(panel::records::null_share(self.settings.topic(topic)))
+    }
+
+    /// Whether topics A and B are joined, and one has records without a key.
+    pub(crate) fn joins_null_keys(&self) -> bool {
+        self.settings.is_joined() && TopicId::PAIR.into_iter().any(|topic| self.null_key_share(topic) > 0.0)
+    }
+
+    fn about_library(&self) -> Option<Reservation> {
+        (self.consumers.members > 1 && library_without_assignor(&self.settings).is_some())
+            .then_some(Reservation::MissingAssignor)
     }
 
     fn about_assignment(&self) -> Option<Reservation> {

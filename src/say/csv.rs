@@ -213,10 +213,12 @@ fn write_field(field: &[u8], form: CsvForm, out: &mut Vec<u8>) {
     if is_quoted {
         out.push(b'"');
     }
-    if form.for_sheets && looks_like_formula(field) {
-        out.push(b'\'');
-    }
-    for &byte in field {
+    for (index, &byte) in field.iter().enumerate() {
+        // A spreadsheet that expects another separator ignores the quotes, and starts a cell inside the field.
+        let may_start_cell = index == 0 || b";\t\n".contains(&field[index - 1]);
+        if form.for_sheets && may_start_cell && looks_like_formula(&field[index..]) {
+            out.push(b'\'');
+        }
         if byte == b'"' {
             out.push(b'"');
         }
@@ -275,8 +277,14 @@ mod tests {
 
     #[test]
     fn a_spreadsheet_finds_no_formula() {
-        for (field, text) in [("=1", "'=1"), ("'=1", "''=1"), ("@x", "'@x"), ("\tt", "\"'\tt\""), ("'plain", "'plain")]
-        {
+        for (field, text) in [
+            ("=1", "'=1"),
+            ("'=1", "''=1"),
+            ("@x", "'@x"),
+            ("a;=2;b", "a;'=2;b"),
+            ("\tt", "\"'\tt\""),
+            ("'plain", "'plain"),
+        ] {
             assert_eq!(String::from_utf8(written(&[Some(field.as_bytes())], true)), Ok([text, "\r\n"].concat()));
         }
     }

@@ -10,7 +10,7 @@ use crate::{
     order::OrderBy,
     report::{
         Fix,
-        fix::{FixKind, count::DESCRIBE_TOPICS},
+        fix::{FixKind, Requirement, count::DESCRIBE_TOPICS},
         kind::SaltScope,
         panel,
     },
@@ -56,6 +56,10 @@ pub struct SaidFix {
     pub set: Vec<[String; 2]>,
     /// Display order: lower is safer. See [`SaidVerdict::ranked`](super::SaidVerdict::ranked).
     pub rank: u32,
+    /// The caveat that must be carried out before `command`, such as stopping the producers. Show it above the command.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
+    pub precondition: Option<String>,
     /// If `command` only looks up the partition counts: what to do to get the fix's own command.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
@@ -66,7 +70,18 @@ impl SaidFix {
     /// A command that changes no setting, such as one that collects more input. `caveat` may be empty.
     pub(super) fn step(id: String, title: String, command: String, caveat: String) -> Self {
         let risks = if caveat.is_empty() { Vec::new() } else { Vec::from([caveat.clone()]) };
-        Self { id, title, command, is_line: true, not: caveat, risks, set: Vec::new(), rank: 0, withheld: None }
+        Self {
+            id,
+            title,
+            command,
+            is_line: true,
+            not: caveat,
+            risks,
+            set: Vec::new(),
+            rank: 0,
+            precondition: None,
+            withheld: None,
+        }
     }
 }
 
@@ -95,6 +110,8 @@ pub(super) fn describe(voice: &Voice, fix: &Fix) -> SaidFix {
         risks: worst_first.iter().map(|caveat| caveat.text.plain()).collect(),
         set: fix.edits.clone(),
         rank: fix.rank,
+        precondition: (fix.command != DESCRIBE_TOPICS && fix.requirements().any(|kind| kind == Requirement::Drained))
+            .then(|| message("fix.requires.drained")),
         withheld: (fix.command == DESCRIBE_TOPICS).then(|| {
             voice.plain_message(if voice.report.assumed_rates.is_empty() { "own.realCounts" } else { "own.realRates" })
         }),

@@ -7,8 +7,9 @@ use super::{
     panel::{asks_for_input, headline_text, load},
 };
 use crate::{
-    report::{Report, load::traits::Order, reservation::Reservation},
+    report::{Report, fix::group::library_without_assignor, load::traits::Order, reservation::Reservation},
     scenario::{Panel, TopicId},
+    tone::Tone,
 };
 
 /// Its name, for a card, a table or a preview.
@@ -21,7 +22,9 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         | Reservation::RejectedRows
         | Reservation::UncheckedTopic(_)
         | Reservation::UncountedRecords
+        | Reservation::MissingAssignor
         | Reservation::OtherHotKeys => "reserved.partly",
+        Reservation::NullKeys => "reserved.nulls",
         Reservation::SaltedJoin => "reserved.salted",
         Reservation::SplitElsewhere => "reserved.split",
         Reservation::ByChance => "reserved.chance",
@@ -65,7 +68,18 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             let rest = if report.answer.is_problem() { voice.message("reserved.skipped.uneven") } else { plain.lead };
             (voice.count_if_any("reserved.skipped", report.keys.skipped_keys()), rest)
         }
-        Reservation::RejectedRows => (voice.message("reserved.rejected"), plain.lead),
+        Reservation::RejectedRows => {
+            let is_measured = report.answer.severity() == Tone::Good;
+            (voice.message("reserved.rejected"), if is_measured { plain.lead } else { plain.rest })
+        }
+        Reservation::NullKeys => (voice.message("reserved.nulls.lead"), Text::join([null_keys(voice), plain.lead])),
+        Reservation::MissingAssignor => {
+            let values = values![library = library_without_assignor(&report.settings).unwrap_or_default()];
+            (
+                voice.message_with("reserved.assignor.lead", &values),
+                voice.message_with("reserved.assignor.rest", &values),
+            )
+        }
         Reservation::UncheckedTopic(topic) => {
             let name = voice.shorten(report.topic_summary(topic).name);
             (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
@@ -88,6 +102,18 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
         }
     };
     Sentence { counts: plain.counts, lead, rest: about_pin.unwrap_or(rest) }
+}
+
+/// The share of the null keys in each joined topic, and what becomes of them.
+fn null_keys(voice: &Voice) -> Text {
+    let shares = TopicId::PAIR.map(|topic| voice.report.null_key_share(topic));
+    let [a, b] = TopicId::PAIR.map(|topic| voice.topic_name(voice.report.settings.topic(topic)));
+    let id = match shares {
+        [_, 0.0] => "reserved.nulls.stored",
+        [0.0, _] => "reserved.nulls.lookups",
+        _ => "reserved.nulls.both",
+    };
+    voice.message_with(id, &values![a = a, b = b, shareA = voice.percent(shares[0]), shareB = voice.percent(shares[1])])
 }
 
 /// Starts the lead of a fix's preview with the reservation about its result, which `after` describes. A removed hot partition is first.
@@ -130,6 +156,12 @@ mod tests {
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=mapping", "The join works only if"),
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=consumers", "The join works only if"),
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=records", "The join works only if"),
+            ("topics=2&b=6&join=keyed&rows=BBCA&b.null=40&panel=mapping", "Records without a key miss"),
+            ("topics=2&b=6&join=keyed&rows=BBCA;!null&panel=consumers", "Records without a key miss"),
+            (
+                "topics=2&b=6&join=keyed&rows=x&a.client=kafkajs-2&b.client=kafkajs-2&panel=consumers",
+                "KafkaJS does not have",
+            ),
             ("a=1&rows=BBCA&a.salt=4&a.salted=hot&panel=change&change=6", "Keys that turn hot"),
             ("topics=2&b.format=long&rows=ann,135;bob,100;cy,120;2866,54", "The key format rejects 3 keys"),
             ("a=2&patterns=2026-<01..12>-<01..28>", "The keys are times"),
@@ -163,6 +195,7 @@ mod tests {
         for (fields, part) in [
             ("a=4&change=12&members=12&rate=6000&capacity=700&panel=lag", "With 12 partitions, the consumers keep up."),
             ("topics=2&b=6&join=keyed&a.salt=9&a.salted=hot&b.salt=9&b.salted=hot&panel=mapping", "No key is hot now"),
+            ("topics=2&b=6&join=keyed&a.null=40&a.name=prices&panel=mapping", "40% of prices, and are never stored"),
             ("panel=redis&redis.command=BLPOP%20jobs:high%20_", "must be its timeout"),
         ] {
             let (_, headline, _) = answer(&format!("patterns=cust-<1..900>&{fields}"));

@@ -78,6 +78,7 @@ fn from_settings(voice: &Voice, is_certain: bool) -> (Text, Option<bool>) {
             (voice.message_with("assumed.marked", &values![value = difference(voice, *check)]), None)
         }
         (None, None) if report.has_salted_join() => (voice.message("topics.card.salted"), None),
+        (None, None) if report.joins_null_keys() => (voice.message("topics.card.keyless"), None),
         (None, None) if is_certain && !report.has_pending_key_check => {
             (voice.message("topics.card.aligned"), Some(true))
         }

@@ -134,7 +134,7 @@ fn the_chart_and_the_table_name_a_consumer_without_id_by_a_partition() {
     let table = voice.table(voice.tables()[0]).unwrap();
     assert_eq!(
         (table.columns[0].id.as_str(), table.rows[0].cells[0].plain().as_str()),
-        ("consumer", "of meter-reads-0")
+        ("consumer", "consumer of meter-reads-0")
     );
     let chart = svg(Chart::Load, &report, &Look::new(Chart::Load, 910.0, voice.labels()));
     assert!(chart.contains("(meter-reads-0)<") && !chart.contains(">consumer 0<"), "{chart}");

@@ -27,6 +27,8 @@ const HOT: f64 = 1.5 - ROUNDING;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Claim {
     JoinWorks,
+    /// Records shows no miss.
+    LookupsHit,
     KeyMatches,
     OneConsumer,
     EvenLoad,
@@ -268,11 +270,15 @@ fn sending_the_records_refutes_no_claim() {
         // Panels that share most of their answer take turns.
         let in_turn = if seed % 2 == 0 { [Panel::Plan, Panel::Alignment] } else { [Panel::Lag, Panel::Trace] };
         let always = [Panel::Mapping, Panel::Load, Panel::Consumers, Panel::Change, Panel::Records, Panel::Redis];
+        let replay = Claims::about(case.scenario(Panel::Records), &words).unwrap().report.answer.id;
         for panel in always.into_iter().chain(in_turn) {
             let claims = Claims::about(case.scenario(panel), &words).unwrap();
             let context = format!("seed {seed}, {}, {} rows: {}", panel.id(), case.cluster.rows.len(), case.link());
             tally.context.clone_from(&context);
             check_answer(&mut tally, &case.cluster, panel, &claims);
+            if matches!(panel, Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Consumers) {
+                tally.check(Claim::LookupsHit, claims.is_blue || claims.has_blue_key, replay != "lookups-miss");
+            }
             // These offer the fixes of Mapping.
             let repeats_fixes = matches!(panel, Panel::Alignment | Panel::Trace | Panel::Records);
             for offer in claims.fixes.iter().filter(|offer| !repeats_fixes && !offer.fix.edits.is_empty()) {

@@ -71,16 +71,21 @@ export class CountQuestion {
       }),
     }));
     for (const { input } of this.#counts) stepByArrows(input, 1, signal);
-    this.#open = button('bare', `open-${question.id}`, () => open(this.#fields), signal);
+    const submit = () => (this.#wrong ? this.#wrong.input.focus() : open(this.#fields));
+    this.#open = button('bare', `open-${question.id}`, submit, signal);
     this.#open.append(sign('right'));
     const inputs = el('div', {}, ...this.#counts.map(({ label, input }) => el('label', {}, label, input)));
     inputs.addEventListener('input', () => this.#showAnswer(), { signal });
-    inputs.addEventListener('keyup', ({ key }) => key === 'Enter' && open(this.#fields), { signal });
+    inputs.addEventListener('keyup', ({ key }) => key === 'Enter' && submit(), { signal });
     this.element = el('div', { class: 'count-question', role: 'group' }, this.#title, inputs, this.#open, this.#answer);
   }
 
   get #valid() {
     return this.#counts.filter(({ input: { value }, most }) => /^ *[1-9]\d* *$/.test(value) && Number(value) <= most);
+  }
+
+  get #wrong() {
+    return this.#counts.find((count) => count.input.value !== '' && !this.#valid.includes(count));
   }
 
   /** @returns {Field[]} */
@@ -91,8 +96,7 @@ export class CountQuestion {
   }
 
   #showAnswer() {
-    const valid = this.#valid;
-    const wrong = this.#counts.find((count) => count.input.value !== '' && !valid.includes(count));
+    const [valid, wrong] = [this.#valid, this.#wrong];
     for (const { input } of this.#counts) setAttribute(input, 'aria-invalid', String(input === wrong?.input));
     if (wrong) return patch(this.#answer, [this.#words?.text('page.counts.range', { n: wrong.most }) ?? '']);
     const link = [BLANK, ...this.#fields.map(([field, text]) => linkField(field, text))].join('&');

@@ -100,6 +100,7 @@ export class Details {
   update(now) {
     const { said, preview } = now;
     patch(this.#smallPrint, nodes(said.assumed));
+    this.#smallPrint.toggleAttribute('data-diagnosis', Boolean(now.report.observed?.shown));
     this.#smallPrint.hidden = said.assumed.length === 0 || preview !== null;
     setText(this.#assumedLine, now.assumedLine || (aboutSymbols(now).footnote ?? ''));
     this.#showSections(now);

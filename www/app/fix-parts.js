@@ -12,11 +12,12 @@ import { el, sign } from '../ui/dom.js';
 export const ranked = ({ said }) => [...said.verdict.fixes].sort((one, other) => one.rank - other.rank);
 
 /** A command with its Copy button, or the instructions if there is no command. @param {Fix} fix @param {Now} now */
-export function instructions({ command, isLine, withheld }, { words }) {
-  if (!isLine) return el('p', { class: 'how' }, command);
+export function instructions({ command, isLine, withheld, precondition = '' }, { words }) {
+  if (!isLine) return el('p', { class: 'how' }, `${precondition} ${command}`.trim());
   const copy = button('copy', words.text('fix.copyButton'), { 'aria-label': words.text('fix.copy') });
   const line = el('div', { class: 'line' }, commandNode(command), copy);
-  return withheld ? el('div', { class: 'withheld' }, el('p', {}, withheld), line) : line;
+  const first = withheld ?? precondition;
+  return first ? el('div', { class: withheld ? 'withheld' : 'precondition' }, el('p', {}, first), line) : line;
 }
 
 /** @param {string[]} risks */

@@ -25,7 +25,8 @@ function toggle(id, title, count, open) {
 }
 
 /** @param {import('../pkg/copartition.js').Way} way @param {Now} now @param {string} open the list that is unfolded */
-function details({ fix, risks: [, ...further] }, now, open) {
+function details({ fix, risks: [, ...risks] }, now, open) {
+  const further = risks.filter((risk) => risk !== fix.precondition);
   const [{ words }, n, others] = [now, further.length, now.said.verdict.fixes.length - 1];
   const toggles = [
     ...toggle('ways', words.text('page.preview.otherWays', { n: others }, others), others, open),

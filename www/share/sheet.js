@@ -5,13 +5,15 @@ const [QUOTE, MARK, LINE_END] = [34, 39, 10];
 const FORMULA = [...'=+-@\t\r'].map((sign) => sign.charCodeAt(0));
 /** What stands between cells: a spreadsheet that saves the file again may choose another. */
 const SEPARATORS = [...',;\t'].map((sign) => sign.charCodeAt(0));
+/** A formula is also escaped after these within a cell. */
+const INNER_BREAKS = [...';\t\n'].map((sign) => sign.charCodeAt(0));
 
 /** @param {Uint8Array<ArrayBuffer>} bytes without what the file begins with @param {number} [separator] */
 export function withoutMarks(bytes, separator = bytes.find((byte) => SEPARATORS.includes(byte))) {
   const exact = new Uint8Array(bytes.length);
   let [length, isFirst, isQuoted] = [0, true, false];
   bytes.forEach((byte, at) => {
-    if (isFirst && byte === MARK) {
+    if (byte === MARK && (isFirst || INNER_BREAKS.includes(bytes[at - 1]))) {
       isFirst = false;
       let next = at;
       while (bytes[next] === MARK) next += 1;

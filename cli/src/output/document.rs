@@ -94,11 +94,17 @@ impl Document {
     }
 
     /// A fix with its command or instructions, and its caveats.
-    pub fn fix(&mut self, title: &str, SaidFix { command, is_line: is_code, not: caveats, .. }: &SaidFix) {
+    pub fn fix(&mut self, title: &str, SaidFix { command, is_line: is_code, not, precondition, .. }: &SaidFix) {
         self.blocks.push(self.bold(BOLD, &title.into()));
+        let first = precondition.as_deref().unwrap_or_default();
+        let caveats = not.split_once(first).map(|(before, after)| [before, after.trim_start()].concat());
+        let caveats = caveats.as_ref().unwrap_or(not);
         if !self.is_markdown {
             let indented: String = command.lines().map(|line| format!("  {line}\n")).collect();
-            return self.continue_block(escape(&(indented + caveats)));
+            return self.continue_block(escape(format!("{first}\n{indented}{caveats}").trim_start_matches('\n')));
+        }
+        if !first.is_empty() {
+            self.paragraph(first);
         }
         if *is_code {
             // The fence must be longer than any run of backticks inside it.

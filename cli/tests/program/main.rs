@@ -92,7 +92,8 @@ fn the_default_scenario_is_answered_in_both_languages() {
         "Only 1 of 10 keys has matching partitions.\nmarket-updates has 6 partitions; notifications has 8.",
         "\n✗ same ",
         "UNVR               3              3  yes         4\n",
-        "market-updates to 8 partitions\n  kafka-topics.sh ",
+        "market-updates to 8 partitions\nFirst stop the producers",
+        "\n  kafka-topics.sh ",
     ] {
         assert!(english.contains(part), "{part:?} in\n{english}");
     }

@@ -44,6 +44,34 @@ fn a_blank_partition_leaves_a_sample_partial() {
 }
 
 #[test]
+fn what_could_not_be_read_is_named() {
+    let partitions = lines("key,partition", 60, |id| format!("inv-{id},{}E+00", id % 6));
+    assert!(run("- panel=producer", Some(partitions.as_bytes())).said.contains("Partitions such as “0E+00”"));
+    let rejected = lines("tenant,count\nacme,n/a", 40, |id| format!("shop-{id},1"));
+    assert!(out(LOAD, Some(rejected.as_bytes())).starts_with("This result omits the rejected rows."));
+}
+
+#[test]
+fn null_keys_are_not_blamed_on_a_pattern_or_under_a_partition_expression() {
+    for (client, offsets, has) in [
+        ("kafkajs-2", "7300,0,7310,0,7295,0", "advances twice per record"),
+        ("spring-cloud-stream", "0,0,9100,0,0,0", "The producer sets the partition"),
+    ] {
+        let observed = format!("source+offsets;end+t+{offsets};source+config;client+{client}");
+        let link = format!("v1:topics=1&a.name=t&a.seen=!null+2,60&observed={observed}&rows=!null,60&panel=load");
+        let text = out(&link, None);
+        assert!(text.contains(has), "{text}");
+    }
+}
+
+#[test]
+fn stopping_the_producers_precedes_the_command() {
+    let text = out("v1:panel=change&change=12", None);
+    let (before, after) = text.split_once("--alter").expect(&text);
+    assert!(before.contains("First stop the producers") && !after.contains("First stop"), "{text}");
+}
+
+#[test]
 fn a_guessed_weight_names_its_flag() {
     let names_flag = |file: &str| run(LOAD, Some(file.as_bytes())).said.contains("--weight none");
     assert!(names_flag("shop,total\nleeds,70\nhull,20\n") && !names_flag("shop,count\nleeds,70\nhull,20\n"));
@@ -58,6 +86,17 @@ fn pasted_text_is_read_as_its_source_means_it() {
         (r#"$ redis-cli cluster keyslot "Shop\Models\Basket:7""#.into(), "", "800"),
         ("$ redis-cli\n127.0.0.1:6379> cluster keyslot basket:7\n127.0.0.1:6379> exit".into(), "", "14991"),
         ("SUNIONCARD 2 tags:7 likes:7".into(), "", "tags:{7}"),
+        ("cluster keyslot cache:List<User>".into(), "", "cache:List<User>"),
+        (r"redis-cli -c GET $'\xac\xedk'".into(), "", "13278"),
+        ("ZMOVE a b MIN".into(), "", "needs Redis 8.12"),
+        ("SET k:1 1\n".repeat(1_010), "", "Only the first 1,000 lines were kept"),
+        ("Connecting to Redis...\n[\"cart:101\",\"session:101\",\"cart:102\"]".into(), "panel=redis", "session:101"),
+        (
+            "ProducerConfig values:\n\tacks = -1\n\tpartitioner.class = null\n\tpartitioner.rack.aware = false".into(),
+            "",
+            "murmur2",
+        ),
+        (producer("{}") + "\nconst config = { kafkaJS: { groupId: 'g' } };", "", "no kafkaJS block"),
         ("LMOVEM a b LEFT RIGHT".into(), "", "needs Redis 8.10"),
         (
             "Existing internal topic a-changelog has invalid partitions. Expected: 10 Actual: 4.".into(),

@@ -65,9 +65,16 @@ static LIBRARIES: [Library; 19] = [
     ),
 ];
 
+/// The start of a consumer's `kafkaJS` block, which does not change the producer's partitioner.
+static CONSUMER_BLOCK: Pattern = Pattern::new(r#"(kafkaJS["']?\s*:\s*\{)(?:[^{}]|\{[^{}]*\})*\bgroupId"#);
+
 impl Library {
     pub fn identify(settings: &Settings) -> Option<&'static Self> {
-        LIBRARIES.iter().find(|library| library.marker.is_match(&settings.text))
+        let mut text = settings.text.clone();
+        for [span] in CONSUMER_BLOCK.spans(&settings.text) {
+            text.replace_range(span.clone(), &" ".repeat(span.len()));
+        }
+        LIBRARIES.iter().find(|library| library.marker.is_match(&text))
     }
 
     /// Whose names its consumer settings have.

@@ -11,7 +11,7 @@ static HARMLESS: Pattern = Pattern::new(
       # Settings of consumers, topics and batching
       partition.?assignment.?strategy | partition.?assign[eo]r | max.?partition.?fetch | enable.?partition.?eof
     | \bnum\.partitions | topic\.creation\.\w+\.partitions | sticky.?partitioning.?linger
-    | partitioner.adaptive.partitioning.enable | partitioner.availability.timeout
+    | partitioner.adaptive.partitioning.enable | partitioner.availability.timeout | partitioner.rack.aware
       # Records that leave the choice to the partitioner
     | PARTITION_UA\b | (?:TopicPartition:\s*)? kafka\.TopicPartition\{\s*Topic:\s*[&\w.]+,\s*Partition:\s*kafka\.PartitionAny
       # Imports from the library. Their use is another mention.

@@ -111,6 +111,18 @@ fn is_database_error(error: &Source) -> bool {
     error.name(Field::Error) == ClusterError::OtherDatabase.id()
 }
 
+/// Notes the scripts that are cut off, and the `unread` lines past the limit.
+fn note_skipped_lines(source: &mut Source, lines: &[&str], unread: &[&str]) {
+    let is_cut_script = |line: &&&str| line.len() >= MAX_SCRIPT_BYTES && typed::words(line.as_bytes()).is_none();
+    if !unread.is_empty() {
+        source.add_note_with(Note::LineLimit, &[Some(lines.len() as u64)]);
+    }
+    let skipped = lines.iter().filter(is_cut_script).count();
+    if skipped > 0 {
+        source.add_note_with(Note::SkippedLines, &[Some(skipped as u64)]);
+    }
+}
+
 /// Adds the commands, and removes the `errors` that evaluating them reproduces. Returns whether their text explains a failure.
 pub fn read(lines: &[&str], errors: &mut Vec<Source>, output: &mut Output) -> bool {
     let joined = join_scripts(lines);
@@ -199,11 +211,7 @@ pub fn read(lines: &[&str], errors: &mut Vec<Source>, output: &mut Output) -> bo
     }
     let explains_error = spans_slots || splits_transaction || has_undeclared_key || (leaves_database && !fails_in_exec);
     errors.retain(|error| !has_undeclared_key || error.name(Field::Error) != ClusterError::NonLocalKey.id());
-    let is_cut_script = |line: &&&str| line.len() >= MAX_SCRIPT_BYTES && typed::words(line.as_bytes()).is_none();
-    let skipped = unread.len() + lines.iter().filter(is_cut_script).count();
-    if skipped > 0 {
-        source.add_note_with(Note::SkippedLines, &[Some(skipped as u64)]);
-    }
+    note_skipped_lines(&mut source, lines, unread);
     if is_error && is_one_slot {
         source.add_note(Note::CrossSlotReply);
     } else if let Some([code]) = reply.filter(|_| !is_error && !explains_error && errors.is_empty()) {

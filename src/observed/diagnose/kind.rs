@@ -156,6 +156,7 @@ pub(crate) enum Wording {
     /// `alternating` if the producer is not Java's, and takes turns or does not.
     AlternatingInTurns,
     AlternatingByKey,
+    AlternatingWithoutKeys,
     /// `idle-members` while some partitions have no consumer.
     IdleBesideUnassigned,
     /// `idle-members` in Kafka Streams.
@@ -226,6 +227,8 @@ pub(crate) enum Wording {
     OldCountSoFar,
     /// Many keys are in one partition, and the others are empty.
     Pinned,
+    /// Spring Cloud Stream sets the partition, whatever the record key.
+    PartitionExpression,
     /// The consumer commits its other partitions.
     OwnedUnread,
     /// The whole group has a short lag that neither grows nor shrinks.

@@ -192,6 +192,8 @@ choice! {
         UnreadErrors = "unread-errors",
         /// Values: the number of lines that may send other Redis commands or keys, and the CRC-32 of the commands that were read.
         UnreadCommands = "unread-commands",
+        /// Only this many lines of commands were read.
+        LineLimit = "line-limit",
         /// Rows were dropped at a size limit.
         SizeLimit = "limit",
         /// Values: the number of groups that were dropped at the size limit, and of all groups.

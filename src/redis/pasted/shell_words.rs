@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-/// The words of a line; `None` if a quote is not closed. Variables and patterns are not expanded.
+/// The words of a line; `None` if a quote is not closed or an escape is not supported. Variables and patterns are not expanded.
 pub(super) fn shell_words(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     // No Windows shell escapes with a backslash.
     let is_posix = !line.starts_with(b"PS ") && line.get(1..3) != Some(b":\\");
@@ -12,6 +12,10 @@ pub(super) fn shell_words(line: &[u8]) -> Option<Vec<Vec<u8>>> {
         let literal = match (quote, byte) {
             (None, b' ' | b'\t') => {
                 words.extend(word.take());
+                continue;
+            }
+            (None, b'$') if is_posix && bytes.next_if_eq(&b'\'').is_some() => {
+                word.get_or_insert_default().extend(ansi_c_string(&mut bytes)?);
                 continue;
             }
             (None, b'"' | b'\'') => {
@@ -32,6 +36,27 @@ pub(super) fn shell_words(line: &[u8]) -> Option<Vec<Vec<u8>>> {
     quote.is_none().then_some(words)
 }
 
+/// Decodes the rest of Bash's `$'…'`.
+fn ansi_c_string(bytes: &mut impl Iterator<Item = u8>) -> Option<Vec<u8>> {
+    let mut decoded = Vec::new();
+    loop {
+        let byte = match bytes.next()? {
+            // Bash ends the string at a NUL.
+            b'\'' => return Some(decoded.into_iter().take_while(|byte| *byte != 0).collect()),
+            b'\\' => match bytes.next()? {
+                b'x' => (char::from(bytes.next()?).to_digit(16)? * 16 + char::from(bytes.next()?).to_digit(16)?) as u8,
+                b'n' => b'\n',
+                b'r' => b'\r',
+                b't' => b'\t',
+                byte @ (b'\\' | b'\'' | b'"') => byte,
+                _ => return None,
+            },
+            byte => byte,
+        };
+        decoded.push(byte);
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::shell_words;
@@ -44,6 +69,7 @@ mod tests {
             (r"get 'a\\b'", r"a\\b"),
             (r"get a\b\ c", "ab c"),
             (r#"get "a"'b'c"#, "abc"),
+            (r"get $'\x41\t\'\x00b'c", "A\t'c"),
             (r#"get """#, ""),
             (r"PS C:\> redis-cli get a\b", r"a\b"),
         ] {

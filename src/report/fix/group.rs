@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     assignor::{Assignor, catalog},
-    report::library::Library,
+    report::{Settings, library::Library},
     scenario::{Scenario, Topic},
 };
 
@@ -63,6 +63,16 @@ fn fix_for_producer_library(scenario: &Scenario, topic: &Topic, new_assignor: &s
     }
     let equivalent = find_equivalent(new_assignor, library)?;
     Some(assignor_fix(scenario, equivalent.assignor.id(), Some(client_id)))
+}
+
+/// The library of both producers, if the group has one of Java's assignors and that library ships no equivalent.
+pub(crate) fn library_without_assignor(settings: &Settings) -> Option<&'static str> {
+    let [a, b] = [&settings.a, &settings.b].map(|topic| consumer_library(topic.client.split('/').next()?));
+    let library =
+        a.filter(|_| a == b && reference_library(settings.assignor).is_some_and(|own| Library::Java.is(own)))?;
+    let known = catalog::ROWS.iter().flat_map(|row| row.users).find(|user| user.belongs_to(library))?;
+    let has_it = find_equivalent(settings.assignor, library).is_some_and(|one| one.assignor != Assignor::Copartition);
+    (!has_it).then_some(known.library_name())
 }
 
 /// The fix that selects `assignor`. `assumed_client_id` is the producer's client, if the consumers are assumed to use it too.

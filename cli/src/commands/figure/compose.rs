@@ -113,6 +113,8 @@ impl Figure {
     pub fn files(&self, name: &str, before: &str, after: &str) -> Vec<File> {
         let pictures = self.pictures(name);
         let text = format!("{before}{}{after}", self.html(&pictures));
+        // Liquid and Hugo would read these as a template.
+        let text = text.replace("{{", "&#123;&#123;").replace("{%", "&#123;%");
         let html = File { name: format!("{name}.html"), text };
         pictures.into_iter().map(|(file, ..)| file).chain([html]).collect()
     }

@@ -12,7 +12,7 @@
 //! - `start-offsets`: The output has earliest offsets only.
 //! - `even-load`, `mild-skew`: The busiest partition has less than 1.2×, or less than 1.5× the mean.
 
-use alloc::{string::String, vec, vec::Vec};
+use alloc::{vec, vec::Vec};
 
 use super::{
     Case, Confidence, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording,
@@ -49,8 +49,7 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
     }
     let is_lifetime = metric == Metric::Records && topic.is_lifetime;
     let finding = finding.stats(stats).unit(metric.unit()).count("m", stats.count).count("all", values.len() as u64);
-    let client = case.observations.config.as_ref().and_then(|config| config.client).map(String::from);
-    let client = client.or_else(|| (case.context.client)(topic));
+    let client = case.client(topic);
     let rule = client.as_deref().and_then(resolve).map(|client| client.rule);
     let (spread, sample) = case.spread(topic);
     let takes_turns = matches!(rule, Some(partitioner::Rule::IgnoresKey(Placement::RoundRobin)));
@@ -103,7 +102,16 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             if client.as_deref() == Some("java-round-robin") {
                 Outcome::Problem(finding.remark(Remark::RoundRobin).step(Step::RoundRobin), Confidence::Certain)
             } else if client.as_deref().and_then(resolve).is_some_and(|client| !client.id.starts_with("java")) {
-                let wording = if takes_turns { Wording::AlternatingInTurns } else { Wording::AlternatingByKey };
+                let wording = if takes_turns {
+                    Wording::AlternatingInTurns
+                } else if sample
+                    .as_ref()
+                    .is_some_and(|sample| sample.key.is_none() && sample.key_records == sample.records)
+                {
+                    Wording::AlternatingWithoutKeys
+                } else {
+                    Wording::AlternatingByKey
+                };
                 Outcome::Problem(finding.worded(wording).step(Step::SampleAll), Confidence::Likely)
             } else {
                 Outcome::Problem(finding.steps([Step::Config, Step::RoundRobin]), Confidence::Likely)

@@ -31,6 +31,12 @@ fn check(case: &Case) -> Vec<Outcome> {
         (Spread::Batches | Spread::FewRecords, Some(Sample { key: None, .. })) => Some(Outcome::Clear(
             Finding::new(FindingKind::StickyBatches).about(&topic.name).stats(Stats::of(topic.load())),
         )),
+        (Spread::Hot(_) | Spread::OnePartition, Some(Sample { key: None, .. }))
+            if case.client(topic).as_deref() == Some("spring-cloud-stream") =>
+        {
+            let finding = Finding::new(FindingKind::ManyKeys).worded(Wording::PartitionExpression);
+            Some(Outcome::Problem(finding.about(&topic.name).stats(Stats::of(topic.load())), Confidence::Likely))
+        }
         (Spread::OnePartition, Some(sample)) if is_pinned(topic, &sample) => Some(pinned(topic, &sample)),
         (Spread::Hot(_) | Spread::OnePartition, Some(sample)) => Some(explain(topic, &sample)),
         (Spread::Starved(_), Some(sample)) if has_few_keys(topic, &sample) => Some(explain(topic, &sample)),

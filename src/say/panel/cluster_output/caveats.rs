@@ -51,6 +51,7 @@ const fn note_message(note: Note) -> Option<&'static str> {
         Note::SkippedLines => "observed.caveat.skipped",
         Note::UnreadErrors => "observed.caveat.unread-errors",
         Note::UnreadCommands => "observed.caveat.unread-commands",
+        Note::LineLimit => "observed.caveat.line-limit",
         Note::SizeLimit => "observed.caveat.limit",
         Note::GroupLimit => "observed.caveat.group-limit",
         // "The lines were read as counts by partition. If they are keys, write them as key,count."

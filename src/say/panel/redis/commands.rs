@@ -237,9 +237,11 @@ fn servers_with_command(voice: &Voice, row: &CommandRow) -> Text {
 pub(super) fn later_version(voice: &Voice) -> Text {
     let names = voice.report.redis.command.rows.iter().filter_map(|row| row.words.first());
     let mut names = names.map(|word| [&*word.before, &word.hashed, &word.after].concat());
-    let later =
-        names.find(|name| matches!(find(&[name.clone().into()]), Found::Command(command) if command.is_later()));
-    later.map(|name| voice.message_with("reply.later", &values![command = name])).unwrap_or_default()
+    let later = names.find_map(|name| {
+        let Found::Command(command) = find(&[name.clone().into()]) else { return None };
+        Some(voice.message_with("reply.later", &values![command = name, version = command.later_version()?]))
+    });
+    later.unwrap_or_default()
 }
 
 /// The placeholders of all the messages of [`reply_message`], each of which uses only some.
