@@ -208,7 +208,6 @@ impl Fix {
         FixKind::named(self.id)
     }
 
-    #[cfg(feature = "say")]
     pub(crate) fn is_salt(&self) -> bool {
         matches!(self.kind(), FixKind::Salt | FixKind::SaltAll)
     }
