@@ -39,8 +39,12 @@ fn days_keep_their_warning_and_get_no_partitions() {
 
 #[test]
 fn a_blank_partition_leaves_a_sample_partial() {
-    let sample = lines("key,partition", 90, |id| format!("k{id},{}", id % 3)) + "last,\n";
-    assert!(!out(LOAD, Some(sample.as_bytes())).contains("Uneven"));
+    let sample = lines("key,partition", 90, |id| format!("k{id},{}", id % 3));
+    let answer = |sample: &str| json("- -p 12 --client java panel=load", Some(sample.as_bytes()))["answer"].clone();
+    let with_blank = format!("{sample}last,\n");
+    assert_eq!(answer(&with_blank), answer(&sample));
+    let text = out(LOAD, Some(with_blank.as_bytes()));
+    assert!(text.starts_with("Unique keys should spread evenly.") && text.contains("count of 3, not 12"), "{text}");
 }
 
 #[test]

@@ -75,11 +75,14 @@ fn every_command_with_keys_has_a_vector() {
     .map(|text| serde_json::from_str::<Value>(text).unwrap());
     let names: Vec<_> = cases.as_array().unwrap().iter().map(|case| case["command"].as_str().unwrap()).collect();
     let is_in_a_table = |name: &str| tables.as_array().unwrap().iter().any(|table| !table["commands"][name].is_null());
-    let is_recorded = |command: &Command| Server::ALL.into_iter().any(|server| command.is_of(server));
-    for command in all().into_iter().filter(|command| command.keys != Keys::None && is_recorded(command)) {
+    let has_vector = |command: &Command| {
         let name = format!("{} {}", command.container, command.name);
-        assert!(names.contains(&name.trim_start()) || command.newer && is_in_a_table(command.name), "{name}");
-    }
+        names.contains(&name.trim_start()) || command.newer && is_in_a_table(command.name)
+    };
+    let unrecorded = all().into_iter().filter(|command| command.keys != Keys::None && !has_vector(command));
+    // These are newer than Redis 8.8, the newest recorded server.
+    let later = ["lmovem", "blmovem", "sdiffcard", "sunioncard", "zmove", "zmovemember", "bzmove"];
+    assert_eq!(unrecorded.map(|command| command.name).collect::<Vec<_>>(), later);
 }
 
 /// What COMMAND says: first and last key and the step, all 0 where only the words of a call tell.
