@@ -35,7 +35,7 @@ test("consumers: the strip says which sizes of group keep numbers together", { t
   expect((await strip(page)).range).not.toEqual(keys);
 });
 
-test("consumers: a cell of the strip sets members and assignor, and rare assignors are behind a fold", { tag: "@smoke" }, async ({ page }) => {
+test("consumers: a cell of the strip sets members and assignor, and rare assignors are behind a fold", async ({ page }) => {
   await openStrip(page, "v1:b=6&panel=consumers");
   const rows = page.locator('table[data-table="consumers-strip"] tbody tr');
   const rare = rows.and(page.locator('[data-assignor="kafkajs"]'));

@@ -20,7 +20,7 @@ async function another(page, attributes) {
 
 const counts = (element) => element.evaluate(({ report }) => [report.settings.a.partitions, report.settings.b.partitions]);
 
-test("two elements on one page keep apart, and share one module", { tag: "@smoke" }, async ({ page }) => {
+test("two elements on one page keep apart, and share one module", async ({ page }) => {
   const modules = [];
   page.on("request", (request) => request.url().endsWith(".wasm") && modules.push(request.url()));
   await open(page);

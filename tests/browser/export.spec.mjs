@@ -342,7 +342,7 @@ test("a pattern does not end the link in Markdown", async ({ page }) => {
   await expect.poll(() => page.locator("co-partition").evaluate((element) => element.report?.keys.distinct)).toBe(9);
 });
 
-test("Markdown has the sentence, the table and the link", { tag: "@smoke" }, async ({ page, baseURL }) => {
+test("Markdown has the sentence, the table and the link", async ({ page, baseURL }) => {
   await open(page, "v1:rows=a%7Cb;c%60d;_x_&b=6");
   await openBox(page);
   const text = await copied(page, act(page, "copy-markdown"));

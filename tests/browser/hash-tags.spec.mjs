@@ -26,7 +26,7 @@ async function pasteKeys(page, keys = KEYS) {
 }
 
 for (const [width, tag] of [
-  [390, '@smoke'],
+  [390, []],
   [1280, '@full'],
 ])
   test(`pasted keys get tags, then another part, at ${width} px`, { tag }, async ({ page }) => {
@@ -113,7 +113,7 @@ for (const reducedMotion of ['no-preference', 'reduce'])
     expect(pictures > 2).toBe(reducedMotion !== 'reduce');
   });
 
-test('the pasted keys do the same in embeds on another origin', { tag: '@smoke' }, async ({ page }) => {
+test('the pasted keys do the same in embeds on another origin', async ({ page }) => {
   await pasteKeys(page);
   const link = await page.locator('co-partition').evaluate((element) => element.link);
   const [site, other] = [new URL(page.url()).origin, new URL(process.env.COPARTITION_SOURCE).origin];
@@ -145,7 +145,7 @@ test('an embed leaves out the controls that would change nothing', async ({ page
   await expect(page.locator('[data-control]')).toHaveCount(1);
 });
 
-test('a bare id gets prefixes, and a complete key is hashed as typed', { tag: '@smoke' }, async ({ page }) => {
+test('a bare id gets prefixes, and a complete key is hashed as typed', async ({ page }) => {
   await open(page, 'crossslot', false);
   const add = (key) =>
     field(page, 'add')

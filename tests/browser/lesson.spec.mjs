@@ -151,7 +151,7 @@ test("step 3 has a tab with the cycle of 24, which a slider scrubs", async ({ pa
   await axe(page, "co-partition");
 });
 
-test("the chart runs a wrong guess first, and the rule and the mark wait for the answer", { tag: "@smoke" }, async ({ page }) => {
+test("the chart runs a wrong guess first, and the rule and the mark wait for the answer", async ({ page }) => {
   await open(page, place("partitions", 4, "en"));
   await press(page, "1");
   await expect(page.locator(".outcome h2")).toHaveText("Your 12 matches 3 of 10 keys.");
@@ -273,7 +273,7 @@ test("a code leads phones to the question once the page knows its address", asyn
   await expect(page.locator(".code")).toHaveCount(0);
 });
 
-test("a puzzle says by itself when it is solved", { tag: "@smoke" }, async ({ page }) => {
+test("a puzzle says by itself when it is solved", async ({ page }) => {
   await open(page, place("puzzles", 1, "en"));
   await expect(page.locator("[data-solved]")).toHaveCount(0);
   await expect(page.locator(".tries .goal")).toContainText("goal 50%");

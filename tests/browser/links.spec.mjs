@@ -311,7 +311,7 @@ test("a link that unpacks without end is stopped", { tag: "@full" }, async ({ pa
   await expect(sentence(page)).toContainText("The key has");
 });
 
-test("the Share menu says when typed keys are in the link, and when it is long", { tag: "@smoke" }, async ({ page, context }) => {
+test("the Share menu says when typed keys are in the link, and when it is long", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page, "", false);
   await preset(page, "hot-region");

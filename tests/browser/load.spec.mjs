@@ -85,7 +85,7 @@ test("with a key column for each topic, a row is pinned and every panel answers"
   }
 });
 
-test("a new count, from the side of one topic or the other", { tag: "@smoke" }, async ({ page }) => {
+test("a new count, from the side of one topic or the other", async ({ page }) => {
   await open(page, "v1:panel=change");
   await expect(sentence(page)).toContainText("Growing to 12 would move 7 of 10 keys.");
   await field(page, "change").fill("7");
@@ -141,7 +141,7 @@ test("a damaged file is explained, and replaces the keys only with what could be
   }
 });
 
-test("a .gz and a workbook are opened, and what keeps one shut is said", { tag: "@smoke" }, async ({ page }) => {
+test("a .gz and a workbook are opened, and what keeps one shut is said", async ({ page }) => {
   await open(page, "v1:panel=load");
   const issue = page.locator(".inputwarnings .failure");
   const two = Buffer.concat(["key,count\nmedan,3\n", "bandung,1\n"].map((text) => gzipSync(text)));
@@ -261,7 +261,7 @@ test("once the hand rests many keys have their marks and what else could be the 
   await expect(page.locator('[data-table="load"] tr[data-marked]')).toHaveCount(1);
 });
 
-test("both topics are drawn, and a way to spread the load is taken from its line", { tag: "@smoke" }, async ({ page }) => {
+test("both topics are drawn, and a way to spread the load is taken from its line", async ({ page }) => {
   await open(page, "v1:a=8&b=6&panel=load", false);
   await disclose(page, "more");
   const [chart, shares] = [page.locator('canvas[data-chart="load"]'), page.locator(".ways .number")];
@@ -286,7 +286,7 @@ test("both topics are drawn, and a way to spread the load is taken from its line
 /** A table with so many orders: unique ids, two regions and 50 customers. */
 const orders = (length) => ["order_id,region,customer", ...Array.from({ length }, (_, n) => `ord-${n},${n % 3 ? "us-east" : "eu-west"},c-${n % 50}`)].join("\n");
 
-test("a table opens on its candidate keys, and the arrow keys select one", { tag: "@smoke" }, async ({ page }) => {
+test("a table opens on its candidate keys, and the arrow keys select one", async ({ page }) => {
   await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java&members=4", false);
   await give(page, "orders.csv", orders(900));
   const cards = page.locator(".candidate");

@@ -56,7 +56,7 @@ const chooseJava = async (page, topic) => (await menu(page, `topic-${topic}`)).l
 
 for (const [width, height, tag] of [
   [390, 844, '@full'],
-  [1280, 720, '@smoke'],
+  [1280, 720, []],
 ])
   test(`five typed keys reach the all-clear at ${width} px, and steppers never move`, { tag }, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -132,30 +132,26 @@ test('five keys, 8 to 6 and hash tags take ten actions, and no key of the exampl
   expect(await linkOf(page)).toContain('&b=6&');
 });
 
-test(
-  'a fix gets its command once the counts are entered, which changes no chart',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, OWN, false);
-    const assumed = await charts(page);
-    const command = async () => {
-      await act(page, 'preview').click();
-      await page.getByRole('radio', { name: /^Increase my-topic/ }).check();
-      await expect(page.locator('.previewed [data-chosen]')).toContainText('Increase');
-      return page.locator('.previewed');
-    };
-    await expect(await command()).toContainText(/Enter your real counts.*--describe/);
-    await expect(sentence(page)).toContainText('Both have 8 partitions');
-    await act(page, 'back').click();
-    for (const topic of ['a', 'b']) await field(page, topic).press('Enter');
-    await page.mouse.move(0, 0);
-    expect(differing(assumed, await charts(page))).toBe(0);
-    await expect(await command()).toContainText('--alter');
-    await expect(await menu(page, 'share')).toContainText('The link does not include the previewed fix.');
-  },
-);
+test('a fix gets its command once the counts are entered, which changes no chart', async ({ page }) => {
+  await open(page, OWN, false);
+  const assumed = await charts(page);
+  const command = async () => {
+    await act(page, 'preview').click();
+    await page.getByRole('radio', { name: /^Increase my-topic/ }).check();
+    await expect(page.locator('.previewed [data-chosen]')).toContainText('Increase');
+    return page.locator('.previewed');
+  };
+  await expect(await command()).toContainText(/Enter your real counts.*--describe/);
+  await expect(sentence(page)).toContainText('Both have 8 partitions');
+  await act(page, 'back').click();
+  for (const topic of ['a', 'b']) await field(page, topic).press('Enter');
+  await page.mouse.move(0, 0);
+  expect(differing(assumed, await charts(page))).toBe(0);
+  await expect(await command()).toContainText('--alter');
+  await expect(await menu(page, 'share')).toContainText('The link does not include the previewed fix.');
+});
 
-test('an all-clear on assumed clients offers another one, and Undo returns', { tag: '@smoke' }, async ({ page }) => {
+test('an all-clear on assumed clients offers another one, and Undo returns', async ({ page }) => {
   await open(page, `${OWN}&a=6&b=6`, false);
   await page.getByRole('button', { name: 'Try librdkafka' }).click();
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'hash-differs');
@@ -165,98 +161,78 @@ test('an all-clear on assumed clients offers another one, and Undo returns', { t
   await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
 });
 
-test(
-  'the strip follows each keystroke and the pointer, opens Trace, and leaves the chart 320 px',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await open(page, '', false);
-    expect((await page.locator('canvas[data-chart="mapping"]').boundingBox()).height).toBeGreaterThanOrEqual(320);
-    await expect(strip(page)).toContainText(/BBCA.*murmur2.*1240250130.*mod 6 = 0.*mod 8 = 2/);
-    await field(page, 'add').pressSequentially('alic');
-    await expect(strip(page).locator('.key')).toHaveText('alic');
-    await page.keyboard.type('e');
-    await expect(strip(page)).toContainText(/alice.*1951417749.*mod 6 = 3.*mod 8 = 5/);
-    await page.keyboard.press('Escape');
-    await names(page).getByText('UNVR').hover();
-    await expect(strip(page)).toContainText(/UNVR.*mod 6 = 3.*mod 8 = 3/);
-    await names(page).getByText('UNVR').click();
-    await act(page, 'trace').click();
-    await expect(headline(page)).toContainText('UNVR goes to partition 3');
-  },
-);
+test('the strip follows each keystroke and the pointer, opens Trace, and leaves the chart 320 px', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, '', false);
+  expect((await page.locator('canvas[data-chart="mapping"]').boundingBox()).height).toBeGreaterThanOrEqual(320);
+  await expect(strip(page)).toContainText(/BBCA.*murmur2.*1240250130.*mod 6 = 0.*mod 8 = 2/);
+  await field(page, 'add').pressSequentially('alic');
+  await expect(strip(page).locator('.key')).toHaveText('alic');
+  await page.keyboard.type('e');
+  await expect(strip(page)).toContainText(/alice.*1951417749.*mod 6 = 3.*mod 8 = 5/);
+  await page.keyboard.press('Escape');
+  await names(page).getByText('UNVR').hover();
+  await expect(strip(page)).toContainText(/UNVR.*mod 6 = 3.*mod 8 = 3/);
+  await names(page).getByText('UNVR').click();
+  await act(page, 'trace').click();
+  await expect(headline(page)).toContainText('UNVR goes to partition 3');
+});
 
-test(
-  'a keystroke is drawn in all three charts, and is not counted or stored before Enter',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, OWN, false);
-    const [before, link] = [await charts(page), await linkOf(page)];
-    await field(page, 'add').pressSequentially('cypr');
-    expect(differing(before, await charts(page))).toBe(3);
-    await expect(page.locator('.draft-key b')).toHaveText(['2', '6']);
-    expect(await linkOf(page)).toBe(link);
-    expect(
-      await page.evaluate(() => JSON.stringify([location.href, history.state, sessionStorage, localStorage])),
-    ).not.toContain('cypr');
-    await field(page, 'add').fill('');
-    expect(differing(before, await charts(page))).toBe(0);
-    await names(page).first().hover();
-    expect(differing(before, await charts(page))).toBe(3);
-  },
-);
+test('a keystroke is drawn in all three charts, and is not counted or stored before Enter', async ({ page }) => {
+  await open(page, OWN, false);
+  const [before, link] = [await charts(page), await linkOf(page)];
+  await field(page, 'add').pressSequentially('cypr');
+  expect(differing(before, await charts(page))).toBe(3);
+  await expect(page.locator('.draft-key b')).toHaveText(['2', '6']);
+  expect(await linkOf(page)).toBe(link);
+  expect(
+    await page.evaluate(() => JSON.stringify([location.href, history.state, sessionStorage, localStorage])),
+  ).not.toContain('cypr');
+  await field(page, 'add').fill('');
+  expect(differing(before, await charts(page))).toBe(0);
+  await names(page).first().hover();
+  expect(differing(before, await charts(page))).toBe(3);
+});
 
-test(
-  'among thousands of keys, a typed one is listed first and drawn when selected',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, `${OWN}&rows=${Array.from({ length: 2500 }, (_, n) => `k${n},2`).join(';')}`, false);
-    await field(page, 'add').click();
-    await add(page, 'maple');
-    await expect(names(page).first()).toHaveText('maple');
-    const before = await charts(page);
-    await names(page).first().click();
-    await page.mouse.move(0, 0);
-    expect(differing(before, await charts(page))).toBe(3);
-  },
-);
+test('among thousands of keys, a typed one is listed first and drawn when selected', async ({ page }) => {
+  await open(page, `${OWN}&rows=${Array.from({ length: 2500 }, (_, n) => `k${n},2`).join(';')}`, false);
+  await field(page, 'add').click();
+  await add(page, 'maple');
+  await expect(names(page).first()).toHaveText('maple');
+  const before = await charts(page);
+  await names(page).first().click();
+  await page.mouse.move(0, 0);
+  expect(differing(before, await charts(page))).toBe(3);
+});
 
-test(
-  'the focus stays in the input after New, and a list offers to become keys',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, '', false);
-    await act(page, 'new').click();
-    await page.keyboard.type('1');
-    await expect(page.locator('.main-chart canvas')).toBeVisible();
-    for (const text of ['001', '1002', 'maple, birch, cedar']) await add(page, text);
-    await act(page, 'add-topic').click();
-    await expect(field(page, 'a')).toHaveValue('6');
-    await expect(field(page, 'b')).toHaveValue('8');
-    await charts(page);
-    await expect(page.getByRole('checkbox', { name: 'Joined by key' })).toBeChecked();
-    await expect(page.locator('[part="notice"]')).toBeHidden();
-    await page.getByRole('button', { name: 'Split into 3 keys' }).click();
-    await expect(names(page)).toHaveText(['1001', '1002', 'maple', 'birch', 'cedar']);
-    await expect(field(page, 'add')).toBeFocused();
-  },
-);
+test('the focus stays in the input after New, and a list offers to become keys', async ({ page }) => {
+  await open(page, '', false);
+  await act(page, 'new').click();
+  await page.keyboard.type('1');
+  await expect(page.locator('.main-chart canvas')).toBeVisible();
+  for (const text of ['001', '1002', 'maple, birch, cedar']) await add(page, text);
+  await act(page, 'add-topic').click();
+  await expect(field(page, 'a')).toHaveValue('6');
+  await expect(field(page, 'b')).toHaveValue('8');
+  await charts(page);
+  await expect(page.getByRole('checkbox', { name: 'Joined by key' })).toBeChecked();
+  await expect(page.locator('[part="notice"]')).toBeHidden();
+  await page.getByRole('button', { name: 'Split into 3 keys' }).click();
+  await expect(names(page)).toHaveText(['1001', '1002', 'maple', 'birch', 'cedar']);
+  await expect(field(page, 'add')).toBeFocused();
+});
 
-test(
-  'the topic bar is in the same place in every Kafka tab, and arrows step its counts',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await open(page, `${OWN}&members=3`, false);
-    const places = await steppers(page);
-    for (const [index, id] of ['records', 'alignment', 'load', 'plan', 'consumers'].entries()) {
-      await panel(page, id);
-      await field(page, 'b').press('ArrowUp');
-      await expect(page).toHaveURL(new RegExp(`b=${9 + index}&`));
-      expect(await steppers(page)).toEqual(places);
-    }
-    await expect(page.locator('.listhead')).toContainText('consumer');
-  },
-);
+test('the topic bar is in the same place in every Kafka tab, and arrows step its counts', async ({ page }) => {
+  await open(page, `${OWN}&members=3`, false);
+  const places = await steppers(page);
+  for (const [index, id] of ['records', 'alignment', 'load', 'plan', 'consumers'].entries()) {
+    await panel(page, id);
+    await field(page, 'b').press('ArrowUp');
+    await expect(page).toHaveURL(new RegExp(`b=${9 + index}&`));
+    expect(await steppers(page)).toEqual(places);
+  }
+  await expect(page.locator('.listhead')).toContainText('consumer');
+});
 
 test('Spring Kafka is the first client for "spring" and "spring boot"', async ({ page }) => {
   await open(page, OWN, false);

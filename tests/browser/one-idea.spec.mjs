@@ -122,24 +122,20 @@ for (const [name, link, tag = '@full'] of [
     expect([report.issues, report.link.includes('assumed=masters')]).toEqual([[], link.includes(',masters')]);
   });
 
-test(
-  "the live figure keeps the reader's choice and focus, and loads only its own files",
-  { tag: '@smoke' },
-  async ({ page }) => {
-    const requests = [];
-    page.on('request', (request) => requests.push(request.url()));
-    const engine = new Promise((resolve) => page.route('**/copartition_bg.wasm*', resolve));
-    await page.goto('/essay/figures.html', { waitUntil: 'domcontentloaded' });
-    const figure = page.locator('#same-key');
-    await figure.getByRole('radio', { name: '8' }).check();
-    await expect(figure.locator('.cp-card figcaption:visible')).toHaveText(/^1 of 10/);
-    await axe(page, '#same-key');
-    await (await engine).continue();
-    await expect(figure.locator('.result')).toHaveText(/^1 of 10/);
-    await expect(figure.locator('button[data-value="8"]')).toBeFocused();
-    expect(requests.filter((url) => /\/(style\.css|en\.json)/.test(url))).toEqual([]);
-  },
-);
+test("the live figure keeps the reader's choice and focus, and loads only its own files", async ({ page }) => {
+  const requests = [];
+  page.on('request', (request) => requests.push(request.url()));
+  const engine = new Promise((resolve) => page.route('**/copartition_bg.wasm*', resolve));
+  await page.goto('/essay/figures.html', { waitUntil: 'domcontentloaded' });
+  const figure = page.locator('#same-key');
+  await figure.getByRole('radio', { name: '8' }).check();
+  await expect(figure.locator('.cp-card figcaption:visible')).toHaveText(/^1 of 10/);
+  await axe(page, '#same-key');
+  await (await engine).continue();
+  await expect(figure.locator('.result')).toHaveText(/^1 of 10/);
+  await expect(figure.locator('button[data-value="8"]')).toBeFocused();
+  expect(requests.filter((url) => /\/(style\.css|en\.json)/.test(url))).toEqual([]);
+});
 
 for (const name of ['figures.html', 'figures.id.html'])
   test(`${name} shows nine figures, each with its own markup and fallback`, { tag: '@full' }, async ({ page }) => {
@@ -257,26 +253,22 @@ test('no dialog opens if the view is replaced while it loads', { tag: '@source' 
   await expect(page.locator('.embed-dialog')).toHaveCount(0);
 });
 
-test(
-  'a title goes into the snippet and comes back with it, and Copy is always in sight',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 664 });
-    await open(page, '', false);
-    await perform(page, EMBED);
-    await expect(act(page, 'copy-element')).toBeInViewport({ ratio: 1 });
-    const title = 'Do <b>6</b> & 8 match?';
-    await page.getByLabel('Title (optional)').fill(title);
-    const figure = page.locator('.embed-preview co-partition');
-    await expect(figure.locator('.figure-title')).toHaveText(title);
-    await expect(figure.locator('.marks')).toContainText('different partition');
-    expect((await figure.boundingBox()).height).toBe(460);
-    await act(page, 'copy-element').click();
-    const code = await shownCode(page);
-    expect(code).toContain('<p class="cp-title"><b>Do &lt;b&gt;6&lt;/b&gt; &amp; 8 match?</b></p>');
-    await page.keyboard.press('Escape');
-    await paste(page, code);
-    await perform(page, EMBED);
-    await expect(page.getByLabel('Title (optional)')).toHaveValue(title);
-  },
-);
+test('a title goes into the snippet and comes back with it, and Copy is always in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, '', false);
+  await perform(page, EMBED);
+  await expect(act(page, 'copy-element')).toBeInViewport({ ratio: 1 });
+  const title = 'Do <b>6</b> & 8 match?';
+  await page.getByLabel('Title (optional)').fill(title);
+  const figure = page.locator('.embed-preview co-partition');
+  await expect(figure.locator('.figure-title')).toHaveText(title);
+  await expect(figure.locator('.marks')).toContainText('different partition');
+  expect((await figure.boundingBox()).height).toBe(460);
+  await act(page, 'copy-element').click();
+  const code = await shownCode(page);
+  expect(code).toContain('<p class="cp-title"><b>Do &lt;b&gt;6&lt;/b&gt; &amp; 8 match?</b></p>');
+  await page.keyboard.press('Escape');
+  await paste(page, code);
+  await perform(page, EMBED);
+  await expect(page.getByLabel('Title (optional)')).toHaveValue(title);
+});

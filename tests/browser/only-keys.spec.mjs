@@ -11,7 +11,7 @@ async function type(page, key) {
   await input(page).press('Enter');
 }
 
-test('weighted keys keep the topics, the client and the tab of a link', { tag: '@smoke' }, async ({ page }) => {
+test('weighted keys keep the topics, the client and the tab of a link', async ({ page }) => {
   await open(page, 'v1:a=20&b=24&b.client=sarama-hash', false);
   await paste(page, 'globex,70\nacme,30\n');
   await expect.poll(() => linkOf(page)).toMatch(/a=20&.*b=24&.*b.client=sarama-hash&join=keyed&rows=globex,70;acme,30/);

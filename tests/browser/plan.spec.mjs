@@ -2,7 +2,7 @@
 
 import { act, axe, closeMenu, expect, field, menu, open, panel, sentence, settled, test } from './support.mjs';
 
-test('a file leads to a recommendation, and a selected count has its command', { tag: '@smoke' }, async ({ page }) => {
+test('a file leads to a recommendation, and a selected count has its command', async ({ page }) => {
   await open(page, '', false);
   await page.locator('input[type="file"]').first().setInputFiles('tests/fixtures/workloads/tenants.csv');
   await expect(page.locator('.keyview')).toContainText('tenant-01');
@@ -58,7 +58,7 @@ test('a change applies from the current second, and Play pauses off screen', asy
   expect(await time.inputValue()).toBe(paused);
 });
 
-test('Lag opens on a chart of assumed rates, which confirming does not change', { tag: '@smoke' }, async ({ page }) => {
+test('Lag opens on a chart of assumed rates, which confirming does not change', async ({ page }) => {
   await open(page, 'v1:panel=lag', false);
   await settled(page);
   const [rate, capacity] = [/^Rate/, /^Capacity/].map((name) => page.getByRole('textbox', { name }));

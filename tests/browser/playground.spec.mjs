@@ -42,57 +42,53 @@ async function shownCode(page) {
   return page.locator('.embed-dialog textarea').inputValue();
 }
 
-test(
-  'five actions take a playground to another origin, where it does the main job',
-  { tag: '@smoke' },
-  async ({ page }, info) => {
-    test.slow();
-    await choosePlayground(page);
-    await act(page, 'copy-element').click();
-    await downloadFiles(page, info.outputPath());
-    const code = await shownCode(page);
-    const [, readme] = /```html\r?\n([^`]*)```/.exec(readFileSync('README.md', 'utf8'));
-    for (const [width, markup] of [
-      [390, code],
-      [720, code],
-      [1000, readme],
+test('five actions take a playground to another origin, where it does the main job', async ({ page }, info) => {
+  test.slow();
+  await choosePlayground(page);
+  await act(page, 'copy-element').click();
+  await downloadFiles(page, info.outputPath());
+  const code = await shownCode(page);
+  const [, readme] = /```html\r?\n([^`]*)```/.exec(readFileSync('README.md', 'utf8'));
+  for (const [width, markup] of [
+    [390, code],
+    [720, code],
+    [1000, readme],
+  ]) {
+    const blog = await serve(info.outputPath(), { page: `<meta charset="utf-8">${markup}` });
+    await page.setViewportSize({ width, height: 900 });
+    await page.goto(`${blog.address}/page.html`);
+    const figure = page.locator('co-partition');
+    const says = async (...texts) => {
+      for (const text of texts) await expect(figure.locator('.says')).toContainText(text);
+      await expect(figure).toHaveCSS('height', '780px');
+      expect(await figure.locator('.view').evaluate((view) => view.scrollHeight - view.clientHeight)).toBe(0);
+    };
+    await says('1 of 10');
+    for (const [key, places] of [
+      ['user-40', /user-40\D+3\D+7/],
+      ['jakarta', /jakarta\D+1/],
+      ['cypr', /cypr\D+2\D+6/],
     ]) {
-      const blog = await serve(info.outputPath(), { page: `<meta charset="utf-8">${markup}` });
-      await page.setViewportSize({ width, height: 900 });
-      await page.goto(`${blog.address}/page.html`);
-      const figure = page.locator('co-partition');
-      const says = async (...texts) => {
-        for (const text of texts) await expect(figure.locator('.says')).toContainText(text);
-        await expect(figure).toHaveCSS('height', '780px');
-        expect(await figure.locator('.view').evaluate((view) => view.scrollHeight - view.clientHeight)).toBe(0);
-      };
-      await says('1 of 10');
-      for (const [key, places] of [
-        ['user-40', /user-40\D+3\D+7/],
-        ['jakarta', /jakarta\D+1/],
-        ['cypr', /cypr\D+2\D+6/],
-      ]) {
-        await type(figure, key);
-        await says(places);
-      }
-      await paste(page, 'maple\n42\n', figure.locator('.add'));
-      await says(/42\D+4/, '3 of 15');
-      for (let step = 0; step < 2; step++) await figure.locator('[data-topic="b"] .step').first().click();
-      await says(/all 15/i);
-      await figure.getByRole('tab', { name: 'Redis' }).click();
-      await says(/CROSSSLOT/);
-      await figure.getByRole('switch').click();
-      await says('Every pair', 'market:{42}');
-      await expect(figure.getByRole('tab')).toHaveCount(4);
-      expect(await sideways(page)).toBe(0);
-      const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-      expect(loaded.filter((url) => !url.startsWith(blog.address) || /reader|worker/.test(url))).toEqual([]);
-      const full = await figure.getByRole('link', { name: 'Open the full page' }).getAttribute('href');
-      expect([full.includes('maple'), (await page.request.head(full)).status()]).toEqual([true, 200]);
-      await blog.close();
+      await type(figure, key);
+      await says(places);
     }
-  },
-);
+    await paste(page, 'maple\n42\n', figure.locator('.add'));
+    await says(/42\D+4/, '3 of 15');
+    for (let step = 0; step < 2; step++) await figure.locator('[data-topic="b"] .step').first().click();
+    await says(/all 15/i);
+    await figure.getByRole('tab', { name: 'Redis' }).click();
+    await says(/CROSSSLOT/);
+    await figure.getByRole('switch').click();
+    await says('Every pair', 'market:{42}');
+    await expect(figure.getByRole('tab')).toHaveCount(4);
+    expect(await sideways(page)).toBe(0);
+    const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(loaded.filter((url) => !url.startsWith(blog.address) || /reader|worker/.test(url))).toEqual([]);
+    const full = await figure.getByRole('link', { name: 'Open the full page' }).getAttribute('href');
+    expect([full.includes('maple'), (await page.request.head(full)).status()]).toEqual([true, 200]);
+    await blog.close();
+  }
+});
 
 test('two playgrounds are independent, and leave the article alone', async ({ page }) => {
   await article(page, { figure: PLAYGROUND + PLAYGROUND.replace('controls', 'preset="round-robin-trap" controls') });

@@ -87,7 +87,7 @@ for (const viewport of [
     });
   });
 
-test('Before and After switch the chart, the counts and the key list', { tag: '@smoke' }, async ({ page }) => {
+test('Before and After switch the chart, the counts and the key list', async ({ page }) => {
   await open(page, '', false);
   const [places, counts] = [page.getByRole('option', { name: /^BBRI/ }), page.locator('.preview-bar')];
   const today = await places.getAttribute('aria-label');

@@ -21,7 +21,7 @@ async function paste(page, text) {
   }, text);
 }
 
-test("pasted lines of kcat name the client, the reason and the line that mends the join", { tag: "@smoke" }, async ({ page }) => {
+test("pasted lines of kcat name the client, the reason and the line that mends the join", async ({ page }) => {
   await open(page, "v1:origin=own&b=6&b.name=payments&join=keyed&rows=&assumed=a,a.client", false);
   await paste(page, kcat);
   await expect(page.locator("[role='tab'][aria-selected='true']")).toHaveText("Producer");

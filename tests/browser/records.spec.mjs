@@ -6,38 +6,32 @@ const slider = (page) => page.getByRole('slider', { name: 'Steps' });
 const chart = (page) => page.locator('canvas[data-chart="records"]');
 const picture = (page) => chart(page).evaluate((canvas) => canvas.toDataURL());
 
-test(
-  'a join opens on the first miss, and every step has a link and an announcement',
-  { tag: '@smoke' },
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 720 });
-    await open(page, 'v1:panel=records', false);
-    await expect(sentence(page)).toContainText(
-      'BBRI’s price is on consumer 0, but its notification went to consumer 2.',
-    );
-    await expect(page.locator('[data-field="lookup"]')).toHaveText([/72% miss/, /96%/, / 0%/]);
-    await expect(page.locator('.replay-bar')).toBeInViewport({ ratio: 1 });
-    const [box, entries] = [await chart(page).boundingBox(), await page.evaluate(() => history.length)];
-    expect(box.height).toBeGreaterThanOrEqual(252);
-    await expect(page.locator('[part=fix]')).toBeInViewport({ ratio: 1 });
+test('a join opens on the first miss, and every step has a link and an announcement', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, 'v1:panel=records', false);
+  await expect(sentence(page)).toContainText('BBRI’s price is on consumer 0, but its notification went to consumer 2.');
+  await expect(page.locator('[data-field="lookup"]')).toHaveText([/72% miss/, /96%/, / 0%/]);
+  await expect(page.locator('.replay-bar')).toBeInViewport({ ratio: 1 });
+  const [box, entries] = [await chart(page).boundingBox(), await page.evaluate(() => history.length)];
+  expect(box.height).toBeGreaterThanOrEqual(252);
+  await expect(page.locator('[part=fix]')).toBeInViewport({ ratio: 1 });
 
-    await act(page, 'next-step').click();
-    await expect(page).toHaveURL(/records\.step=4/);
-    await expect(page.locator('[aria-live="polite"].hidden')).toContainText('TLKM’s price is on consumer 2');
-    await act(page, 'previous-step').click();
-    await slider(page).press('ArrowLeft');
-    await expect(sentence(page)).toContainText('BBCA’s notification finds its price');
-    await page.locator('[data-step="9"]').click();
-    await expect(page).toHaveURL(/records\.step=9/);
-    expect(await chart(page).boundingBox()).toEqual(box);
-    expect(await page.evaluate(() => history.length)).toBe(entries);
+  await act(page, 'next-step').click();
+  await expect(page).toHaveURL(/records\.step=4/);
+  await expect(page.locator('[aria-live="polite"].hidden')).toContainText('TLKM’s price is on consumer 2');
+  await act(page, 'previous-step').click();
+  await slider(page).press('ArrowLeft');
+  await expect(sentence(page)).toContainText('BBCA’s notification finds its price');
+  await page.locator('[data-step="9"]').click();
+  await expect(page).toHaveURL(/records\.step=9/);
+  expect(await chart(page).boundingBox()).toEqual(box);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
 
-    await field(page, 'members').fill('8');
-    await expect(sentence(page)).toContainText('UNVR’s notification finds its price on consumer 3');
-    await disclose(page, 'table');
-    expect((await column(page, 'replay', 'result')).slice(10, 12)).toEqual(['miss', 'miss']);
-  },
-);
+  await field(page, 'members').fill('8');
+  await expect(sentence(page)).toContainText('UNVR’s notification finds its price on consumer 3');
+  await disclose(page, 'table');
+  expect((await column(page, 'replay', 'result')).slice(10, 12)).toEqual(['miss', 'miss']);
+});
 
 test('the reader follows a key, sends their own, and previews the fix at the same step', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

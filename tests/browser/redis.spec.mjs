@@ -42,7 +42,7 @@ const paste = async (page, text) => {
 
 const NODES = (await import("node:fs")).readFileSync(new URL("../fixtures/redis/layouts/nodes.txt", import.meta.url), "utf8");
 
-test("the command follows the pair, and its reply says why it is refused", { tag: "@smoke" }, async ({ page }) => {
+test("the command follows the pair, and its reply says why it is refused", async ({ page }) => {
   await openReplies(page, "v1:panel=redis&pin=BBCA");
   await expect(box(page)).toHaveValue("MGET market:BBCA notif:BBCA");
   await expect(reply(page)).toContainText("CROSSSLOT Keys in request don't hash to the same slot");

@@ -3,7 +3,7 @@
 import { article, drawn } from './article.mjs';
 import { act, axe, expect, open, settled, test } from './support.mjs';
 
-test('the flipped bits follow the comparison key', { tag: '@smoke' }, async ({ page }) => {
+test('the flipped bits follow the comparison key', async ({ page }) => {
   await open(page, 'v1:topics=1&a=3&rows=jakarta&panel=trace', false);
   const hash = page.locator('[data-state=hash]');
   await expect(hash.locator('.bits').first()).toHaveText((0xcd1ad179).toString(2));

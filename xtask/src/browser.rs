@@ -6,16 +6,21 @@ use std::process::Command;
 
 use crate::needs::{self, Need};
 use crate::project::{Scope, command, root, run};
-use crate::{Result, tools};
+use crate::{Result, tally, tools};
+
+/// The spec files of `cargo xtask test`: the main job, an embed and a lesson.
+const QUICK_SPECS: [&str; 3] = ["main-job.spec", "one-idea.spec", "lesson-tasks.spec"];
 
 pub fn needs(scope: Scope) -> Vec<Need> {
     vec![needs::NODE, if scope == Scope::Full { needs::CHROME } else { needs::HEADLESS_CHROME }]
 }
 
-/// The page's tests: those tagged `@smoke`, those without a tag, or all.
+/// The page's tests: those of [`QUICK_SPECS`], the others, or all. Only the full run has those tagged `@full`.
 pub fn page(scope: Scope) -> Result {
     match scope {
-        Scope::Quick => run(playwright("page", scope)?.args(["--grep", "@smoke", "--grep-invert", "@full"])),
+        Scope::Quick => {
+            tally::BROWSER.run(playwright("page", scope)?.args(QUICK_SPECS).args(["--grep-invert", "@full"]))
+        }
         Scope::Rest | Scope::Full => project("page", scope),
     }
 }
@@ -25,7 +30,7 @@ pub fn page(scope: Scope) -> Result {
 pub fn project(name: &str, scope: Scope) -> Result {
     let tests = |arguments: &[&str]| run(playwright(name, scope)?.args(arguments));
     if scope != Scope::Full {
-        return tests(&["--grep-invert", "@smoke|@full"]);
+        return tests(&["--grep-invert", &format!("@full|{}", QUICK_SPECS.join("|"))]);
     }
     tests(&["--fail-on-flaky-tests"])?;
     tests(&["--grep", "@flaky", "--repeat-each", "5", "--retries", "0", "--pass-with-no-tests"])

@@ -9,13 +9,12 @@ use std::time::Instant;
 use crate::build::Build;
 use crate::needs::{self, INSPECT, NODE, Need, WASM_TARGET};
 use crate::project::{self, Scope, cargo, command, root};
-use crate::{Result, bench, browser, build, clients, dist, fuzz, hosts, lanes, lint, native, tools};
+use crate::{Result, bench, browser, build, clients, dist, fuzz, hosts, lanes, lint, native, tally, tools};
 
 /// The words after `test` that select a scope.
 const SCOPES: [(&str, Scope); 2] = [("rest", Scope::Rest), ("full", Scope::Full)];
 
 const ALWAYS: &[Scope] = &[Scope::Quick, Scope::Rest, Scope::Full];
-const QUICK: &[Scope] = &[Scope::Quick, Scope::Full];
 const REST: &[Scope] = &[Scope::Rest, Scope::Full];
 const FULL: &[Scope] = &[Scope::Full];
 
@@ -80,10 +79,10 @@ const RUST: &[Step] =
 const SITE: &[Step] = &[
     step("npm", ALWAYS, |_| tools::packages()).needs(|_| vec![NODE]),
     step("build", ALWAYS, |scope| build::site(build_for(scope))).needs(|_| vec![WASM_TARGET]),
-    step("replay", QUICK, |_| build::replay()).needs(|_| vec![WASM_TARGET]),
+    step("replay", REST, |_| build::replay()).needs(|_| vec![WASM_TARGET]),
     step("types", REST, |_| types()).needs(|_| vec![NODE]),
     step("dist", ALWAYS, |scope| dist::packages(build_for(scope))).needs(|_| vec![NODE]),
-    step("node", QUICK, |scope| node(&["tests/wasm", "tests/www"], scope)).needs(|_| vec![NODE]),
+    step("node", REST, |scope| node(&["tests/wasm", "tests/www"], scope)).needs(|_| vec![NODE]),
 ];
 
 /// The steps that build what a spec file opens.
@@ -91,7 +90,7 @@ const BEFORE_SPECS: [&str; 3] = ["npm", "build", "dist"];
 
 /// Run after the others, one at a time: they need both builds, have timeouts or install packages.
 const ALONE: &[Step] = &[
-    step("parity", QUICK, |_| parity()).needs(|_| vec![NODE]),
+    step("parity", REST, |_| parity()).needs(|_| vec![NODE]),
     step("published", FULL, |_| published()).needs(|_| browser::needs(Scope::Quick)),
     step("fuzz", FULL, |_| fuzz::check()).needs(|_| vec![needs::COMPILERS]),
     step("bench", FULL, |_| bench::check()).needs(|_| vec![NODE]),
@@ -154,9 +153,17 @@ pub fn run(asked: &[&str]) -> Result {
     }
     let started = Instant::now();
     let [site, rust] = [SITE, RUST].map(|lane| lane.iter().filter(is_selected).collect::<Vec<_>>());
-    lanes::side_by_side((&site, |step: &&Step| here(step)), (&rust, |step: &&Step| step.run_buffered(scope)))?;
+    // The quick run shows its progress, since the site's steps print little after `serve`.
+    let beside = |step: &&Step| if scope == Scope::Quick { here(step) } else { step.run_buffered(scope) };
+    lanes::side_by_side((&site, |step: &&Step| here(step)), (&rust, beside))?;
     LINTS.iter().chain(ALONE).filter(is_selected).try_for_each(here)?;
     println!("\nAll is well ({:.1} s).", started.elapsed().as_secs_f32());
+    if scope == Scope::Quick {
+        println!("{} native and {} browser tests passed.", tally::NATIVE.passed(), tally::BROWSER.passed());
+        println!(
+            "Left to `cargo xtask test rest`: the library's other tests, the CLI, Node.js, types and most browser tests."
+        );
+    }
     Ok(())
 }
 
@@ -169,7 +176,7 @@ pub fn lint(named: &[&str]) -> Result {
 /// The tests that have golden files, writing them: the native ones, and the boundary of the build.
 pub fn bless() -> Result {
     needs::require(&[NODE, WASM_TARGET])?;
-    project::run(native::without_inspect().env("BLESS", "1"))?;
+    project::run(native::with_golden_files().env("BLESS", "1"))?;
     build::site(Build::Quick)?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
 }
