@@ -128,6 +128,7 @@ export class KeyEditor {
     if (pasted.split('\n', MANY_LINES).length < MANY_LINES && !(replaces && isImport(pasted))) return;
     event.preventDefault();
     this.#isTyped = false;
+    this.#isDescribing &&= !replaces;
     if (replaces) this.#imports.receive(pasted, { into: 'editor' });
     else if (value.length + pasted.length > MAX_TEXT)
       this.#actions.send(
@@ -145,7 +146,9 @@ export class KeyEditor {
     const source = [scenario.data, settings.workload, settings.events, settings.seed, keys.distinct, keys.weight];
     if (source.every((part, index) => part === this.#source[index])) return;
     this.#source = source;
-    if (this.#isTyped) return void (this.#isTyped = false);
+    // A pattern changes the keys in several steps, and is not among them as a line.
+    const isEditingPatterns = this.#isDescribing && this.text.matches(':focus') && scenario.source !== 'file';
+    if (this.#isTyped || isEditingPatterns) return void (this.#isTyped = false);
     // Writing out millions of keys takes seconds, so their number is checked first.
     const isLong = (keys.rows.length + keys.more) * MIN_LINE > MAX_TEXT && !this.#actions.describedRows()?.isWhole;
     const text = isLong ? null : this.#actions.text();
