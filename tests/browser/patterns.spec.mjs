@@ -105,7 +105,7 @@ test('Tab and Enter take the offer, and one Undo returns to the example', { tag:
   expect((await report(page)).link).toBe(before);
 });
 
-test('refused text stays with its reason, and quotes and Edit are literal', { tag: '@full' }, async ({ page }) => {
+test('refused text stays with its reason, and quotes are literal also in Edit', { tag: '@full' }, async ({ page }) => {
   await open(page, TENANTS, false);
   for (const [box, text, reason] of [
     [input(page), 'a-<9..1>', /range/],
@@ -121,8 +121,8 @@ test('refused text stays with its reason, and quotes and Edit are literal', { ta
   }
   await enter(input(page), '"a-<1..5>"');
   expect((await report(page)).keys.distinct).toBe(503);
-  await typeKeys(page, 'globex\nacme\nb-<1..5>\nc-<1..5>\n');
-  expect((await report(page)).keys.distinct).toBe(504);
+  await typeKeys(page, 'globex\nacme\nb-<1..5>\n"c-<1..5>"\n');
+  expect((await report(page)).keys.distinct).toBe(508);
 });
 
 test('rows are edited by keyboard, and stay in their order', { tag: '@full' }, async ({ page }) => {

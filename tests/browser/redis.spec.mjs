@@ -155,7 +155,7 @@ test("a megabyte is asked about as far as it is shown, and stays out of the link
   await openReplies(page, "v1:panel=redis");
   const text = "MGET market:BBCA notif:BBCA\n".repeat((1 << 20) / 28);
   await paste(page, text);
-  await expect(page.locator(".commands .more")).toHaveText("37,399 more lines were skipped: the limit is 50.");
+  await expect(page.locator(".commands .more")).toHaveText("The other lines were skipped: the limit is 50.");
   await expect(page.locator(".redis-bar > .issue").filter({ visible: true })).toHaveText("This exceeds the link limit of 8,000 characters. It works here but is not included in the link.");
   await page.getByRole("button", { name: "Add a master" }).click();
   await settled(page);
