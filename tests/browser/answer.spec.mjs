@@ -65,7 +65,7 @@ test("a command that was typed is fixed with what its own keys share", { tag: "@
   await page.locator('textarea[data-field="redis.command"]').fill("MGET user:1001:profile user:1001:cart");
   await expect(lead(page)).toHaveText("CROSSSLOT: the two keys are in different slots.");
   await act(page, "preview").click();
-  await expect(page.locator(".fix code")).toHaveText("MGET {user:1001}:profile {user:1001}:cart");
+  await expect(page.locator(".fix code")).toHaveText("MGET user:{1001}:profile user:{1001}:cart");
   await act(page, "apply").click();
   await expect(lead(page)).toHaveText("The command runs.");
   await go(page, "v1:panel=redis&redis.command=MGET%20user:1%20user:2");
@@ -75,7 +75,7 @@ test("a command that was typed is fixed with what its own keys share", { tag: "@
 test("beside keys that no link holds the preview follows them too", { tag: "@full" }, async ({ page }) => {
   // Of so many characters none stands in the link, which then is the same for both. Few keys are quick on a busy machine too.
   const keys = (heavy) => Array.from({ length: 150 }, (_, n) => `${n}${"k".repeat(300)},${n === heavy ? 4000 : 1}\n`).join("");
-  await open(page, "v1:panel=load", false);
+  await open(page, "v1:panel=load&join=none", false);
   const previewed = page.locator('canvas[data-chart="load"]');
   const said = [];
   for (const heavy of [1, 2]) {

@@ -17,7 +17,7 @@ test('with one key in one topic, no view mentions the example or a join', { tag:
   await addKey(page, 'user-42');
   await field(page, 'a').fill('12');
   await expect(headline(page)).toHaveText('user-42 goes to partition 4 of 12.');
-  await expect(page.getByRole('button', { name: /^user-42 / })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^user-42, partition 4/ })).toBeVisible();
   expect(await report(page)).toMatchObject({ settings: { b: null }, load: { b: null }, alignment: null });
   await axe(page);
 
