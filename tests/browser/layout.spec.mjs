@@ -79,9 +79,8 @@ for (const [what, links] of [
       const hasCards = link.includes("load.columns=all");
       expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : hasCards ? 3 : name === "alignment" ? 2 : 1);
       // Above a view's own controls, the topic bar takes its 58 px from the chart. A diagnosis also has its next step open.
-      // Redis is only as high as its rows, and a card has its own text. The note in place of a salt is open too.
-      const hasNote = await page.locator('[data-act="not-joined"]').isVisible();
-      const least = link.includes("observed=") ? 180 : name === "records" || name === "redis" || hasCards || hasNote ? 252 : rows > 0 ? 340 - 58 : 320;
+      // Redis is only as high as its rows, and a card has its own text.
+      const least = link.includes("observed=") ? 180 : name === "records" || name === "redis" || hasCards ? 252 : rows > 0 ? 340 - 58 : 320;
       for (const [index, { height, bottom }] of charts.entries()) {
         // The matrix shares its room with the matches by count.
         expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(name === "alignment" ? [200, 90][index] : least - 32 * rates);

@@ -52,7 +52,8 @@ test('under a join, a note replaces the salt, and its button leads to the slider
     if (hasOtherFix) await act(page, 'preview').click();
     await expect(page.locator('.fix')).toContainText('A salt breaks this join.');
     await expect(page.locator('.fix')).not.toContainText(/Salt .* into/);
-    if (hasOtherFix) await page.getByText('A salt breaks this join.').click();
+    await page.getByText('A salt breaks this join.').click();
+    await expect(page.getByText('Salt only events whose order does not matter')).toBeVisible();
     await act(page, 'not-joined').click();
     await expect(page.getByRole('slider', { name: 'Salt buckets' })).toBeVisible();
     await expect(sentence(page)).toContainText(/with salting/i);

@@ -97,14 +97,17 @@ function offer(fix, now, isExpanded) {
   const head = line({ ...text, title, remark: verdict.advice ?? '' }, settle.length > 0 ? settle : [show]);
   const notes = further.length > 0 ? riskList(risks(fix.id)) : el('p', { class: 'how' }, main ?? '');
   return isExpanded
-    ? [head, instructions(fix, now), notes, ...otherFixes(fix, now), ...(withheldSalt(now) ?? [])]
+    ? [head, instructions(fix, now), notes, ...otherFixes(fix, now), ...(withheldSalt(now, true) ?? [])]
     : [head];
 }
 
-/** @param {Now} now */
-function withheldSalt(now) {
+/** The note in place of a salt. Its title shows the reason. @param {Now} now @param {boolean} isExpanded */
+function withheldSalt(now, isExpanded) {
   const note = saltNote(now);
-  return note && [line({ heading: now.words.text('page.note'), title: note.title }, [note.button]), note.text];
+  if (!note) return null;
+  const title = button('risks', note.title, { 'aria-expanded': String(isExpanded), class: 'link under' });
+  const head = line({ heading: now.words.text('page.note'), title }, [note.button]);
+  return isExpanded ? [head, note.text] : [head];
 }
 
 /** What to do if there is no fix: advice, counts to confirm, or another panel's problem. @param {Now} now */
@@ -277,7 +280,11 @@ export class Footer {
     if (assumed) return [line(assumed.text, assumed.buttons)];
     if (!fix) {
       const { actions } = this.#context;
-      const step = tagStep(now) ?? withheldSalt(now) ?? manyKeysStep(now, actions) ?? nextStep(now);
+      const step =
+        tagStep(now) ??
+        withheldSalt(now, this.#isPrinted || Boolean(this.#isExpanded)) ??
+        manyKeysStep(now, actions) ??
+        nextStep(now);
       return step.length > 0 ? step : busyKeyStep(now, actions);
     }
     // The command is the point of a diagnosis, and of a view without a chart.
