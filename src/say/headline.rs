@@ -154,7 +154,7 @@ pub(super) fn describe_key(voice: &Voice, row: &KeyRow) -> Text {
         // "These records have a null key."
         return with_exclusions(voice, voice.message("say.key.no"));
     }
-    let key = voice.words.short_key(row.key.as_deref());
+    let key = voice.short_key(row.key.as_deref());
     let routes = row.routes();
     let is_skipped = routes.iter().any(|route| route.placement == PlacementKind::Skipped);
     if is_skipped {
@@ -199,7 +199,7 @@ pub(super) fn slot_of_only_key(voice: &Voice) -> Option<Text> {
 pub(super) fn key_lookup(voice: &Voice, key: &str, partition: &str) -> Text {
     let id = if voice.is_conditional { "trace.partition.lead" } else { "own.key" };
     let count = voice.report.settings.a.partitions;
-    voice.message_with(id, &values![key = voice.words.short_key(Some(key)), a = partition, n = count])
+    voice.message_with(id, &values![key = voice.short_key(Some(key)), a = partition, n = count])
 }
 
 /// Replaces a headline's explanation with a description of the pinned key, if there is one.

@@ -1,12 +1,38 @@
-//! Names a set of keys in a sentence.
+//! Names keys in a sentence.
 
 use alloc::vec::Vec;
 
 use super::{Text, Voice};
-use crate::text::{distinct, shorten::columns};
+use crate::text::{
+    distinct,
+    shorten::{columns, cut},
+    tagged,
+};
 
 /// A larger set is counted, after its first keys.
 pub(super) const MAX_NAMED: usize = 3;
+
+impl Voice<'_> {
+    /// A key for a sentence, shortened as in [`beside`].
+    pub(super) fn short_key(&self, key: Option<&str>) -> Text {
+        key.map_or_else(|| self.words.key(None), |key| beside(self, key, &[]))
+    }
+}
+
+/// A long key is shortened around its hash tag or in the middle, unless it could then be one of `others` or another listed key.
+pub(super) fn beside(voice: &Voice, key: &str, others: &[&str]) -> Text {
+    let width = voice.words.key_width();
+    if columns(key) <= width {
+        return Text::key(key);
+    }
+    let others: Vec<_> =
+        others.iter().copied().chain(voice.report.listed_keys()).filter(|other| *other != key).collect();
+    // A JSON key has braces too, but often ends in its id.
+    let around_tag = tagged::parts(key, &others, width).filter(|_| !key.contains('"')).map(|parts| parts.concat());
+    let mut labels = around_tag.into_iter().chain([cut(key, width)]);
+    let label = labels.find(|label| !others.iter().any(|other| distinct::could_be(label, other)));
+    Text::key(&label.unwrap_or_else(|| distinct::shorten(key, others, width)))
+}
 
 /// "a", "a and b", "a, b and c" or "a, b and 5 more". Long keys keep the part that tells them apart.
 pub(super) fn brief(voice: &Voice, keys: &[&str]) -> Text {
@@ -19,12 +45,12 @@ pub(super) fn brief(voice: &Voice, keys: &[&str]) -> Text {
 }
 
 /// One of a set of keys. If it is too long to be whole, it leaves room for the others.
-pub(super) fn among(voice: &Voice, key: &str, keys: &[&str]) -> Text {
+fn among(voice: &Voice, key: &str, keys: &[&str]) -> Text {
     let width = voice.words.key_width();
     if keys.len() == 1 || columns(key) <= width {
-        return voice.words.short_key(Some(key));
+        return voice.short_key(Some(key));
     }
-    Text::key(&distinct::shorten(key, keys.iter().copied(), width * 2 / 3))
+    Text::key(&distinct::shorten(key, keys.iter().copied().chain(voice.report.listed_keys()), width * 2 / 3))
 }
 
 /// Every key, whole.
@@ -44,4 +70,26 @@ fn separate(names: Vec<Text>) -> Text {
         list
     };
     names.into_iter().reduce(join).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::{format, vec::Vec};
+
+    use crate::{
+        report::report,
+        say::{Voice, Words},
+        scenario::{Lang, link},
+    };
+
+    #[test]
+    fn a_sentence_keeps_the_part_in_which_a_key_differs_from_a_lighter_one() {
+        let rows = "merchant:eu-west-1:harbour-logistics,900;merchant:eu-west-2:harbour-logistics,8";
+        for fields in ["&panel=load", ";other,300&panel=load", "&pin=merchant:eu-west-1:harbour-logistics"] {
+            let report = report(&link::read(&format!("v1:topics=1&a=12&rows={rows}{fields}"), None).0, Vec::new());
+            let sentence = Voice::new(&report, &Words::of(Lang::En)).sentence();
+            let text = sentence.lead.plain() + &sentence.rest.plain();
+            assert!(text.contains("west-1") || text.contains("1:harbour"), "{text}");
+        }
+    }
 }

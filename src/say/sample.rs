@@ -25,7 +25,7 @@ pub(super) fn say(voice: &Voice, id: &str, topic: &TopicSettings, coverage: &Cov
         n = coverage.partitions,
         m = topic.partitions,
         cap = coverage.cap.unwrap_or(0),
-        key = voice.words.short_key(coverage.top_key.as_deref()),
+        key = voice.short_key(coverage.top_key.as_deref()),
         partition = coverage.top_partition.to_string(),
         share = voice.percent(coverage.top_share),
     ];

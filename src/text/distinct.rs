@@ -29,6 +29,15 @@ pub(crate) fn shorten<'a>(name: &str, others: impl IntoIterator<Item = &'a str>,
     lookalikes.with_one_ellipsis(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
 }
 
+/// Whether a label could stand for a name, with any text in place of each `…`.
+#[cfg(feature = "say")]
+pub(crate) fn could_be(label: &str, name: &str) -> bool {
+    let Some((head, rest)) = label.split_once('…') else { return label == name };
+    let (middle, tail) = rest.rsplit_once('…').unwrap_or(("", rest));
+    let between = name.strip_prefix(head).and_then(|name| name.strip_suffix(tail));
+    between.and_then(|text| middle.split('…').try_fold(text, |text, piece| Some(text.split_once(piece)?.1))).is_some()
+}
+
 /// The byte offsets between which an ellipsis replaces a name's text.
 type Gap = (usize, usize);
 
@@ -140,17 +149,10 @@ fn tail_start(text: &str, max_columns: usize) -> usize {
 mod tests {
     use alloc::{string::String, vec::Vec};
 
-    use super::{columns, label, shorten};
+    use super::{columns, could_be, label, shorten};
 
     fn labels(names: &[&str], max_columns: usize) -> Vec<String> {
         names.iter().map(|name| label(name, names.iter().copied(), max_columns).unwrap_or_default()).collect()
-    }
-
-    /// Whether a label could stand for a name, with any text in place of each `…`.
-    fn could_be(label: &str, name: &str) -> bool {
-        let Some((head, rest)) = label.split_once('…') else { return label == name };
-        let mut offsets = (0..=name.len()).filter(|at| *at >= head.len() && name.is_char_boundary(*at));
-        name.starts_with(head) && offsets.any(|at| could_be(rest, &name[at..]))
     }
 
     #[test]

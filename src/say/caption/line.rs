@@ -74,7 +74,7 @@ fn mapping(voice: &Voice) -> Option<Text> {
         && row.key_b.is_none()
     {
         let values = values![
-            key = voice.words.short_key(row.key.as_deref()),
+            key = voice.short_key(row.key.as_deref()),
             a = row.a?.to_string(),
             b = row.b?.to_string(),
             topicA = voice.topic_name(&settings.a),
@@ -152,7 +152,7 @@ fn resize(voice: &Voice) -> Option<Text> {
     };
     let [from, to] = records.counts;
     let values = values![
-        key = voice.words.short_key(Some(&resize.key)),
+        key = voice.short_key(Some(&resize.key)),
         topic = voice.topic_name(records.topic(&voice.report.settings)),
         from = from,
         to = to,

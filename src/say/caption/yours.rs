@@ -1,10 +1,10 @@
 //! The sentence about the reader's key in a figure's result line.
 
-use alloc::string::ToString;
+use alloc::string::{String, ToString};
 
 use crate::{
     report::{kind::PlacementKind, redis::RedisKey, signed::Sign, yours::YourKey},
-    say::{Text, Voice, sign::of_key},
+    say::{Text, Voice, key_names, sign::of_key},
     scenario::Panel,
 };
 
@@ -38,7 +38,7 @@ fn is_together(voice: &Voice) -> Option<bool> {
 }
 
 fn partitions(voice: &Voice, yours: &YourKey) -> Text {
-    let (settings, key) = (&voice.report.settings, voice.words.short_key(Some(&yours.key)));
+    let (settings, key) = (&voice.report.settings, voice.short_key(Some(&yours.key)));
     let (Some(a), Some(b)) = (yours.a, yours.b) else {
         let (topic, way) =
             if yours.a.is_none() { (&settings.a, yours.row.way_a) } else { (&settings.b, yours.row.way_b) };
@@ -65,14 +65,15 @@ fn partitions(voice: &Voice, yours: &YourKey) -> Text {
 
 /// About the first two keys.
 fn slots(voice: &Voice, keys: &[RedisKey]) -> Option<Text> {
-    let name = |key: &RedisKey| voice.words.short_key(Some(&[&*key.before, &key.hashed, &key.after].concat()));
     let (id, first, second) = match keys {
         [] => return None,
         [only] => ("caption.yours.slot", only, only),
         [first, second, ..] if first.slot == second.slot => ("caption.yours.sameSlot", first, second),
         [first, second, ..] => ("caption.yours.slots", first, second),
     };
-    let values =
-        values![key = name(first), other = name(second), a = first.slot.to_string(), b = second.slot.to_string()];
+    let names = [first, second].map(|key| [&*key.before, &key.hashed, &key.after].concat());
+    let names = names.each_ref().map(String::as_str);
+    let [key, other] = names.map(|name| key_names::beside(voice, name, &names));
+    let values = values![key = key, other = other, a = first.slot.to_string(), b = second.slot.to_string()];
     Some(voice.message_with(id, &values))
 }

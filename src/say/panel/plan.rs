@@ -64,7 +64,7 @@ fn question(voice: &Voice) -> Sentence {
     }
     let has_traffic = !voice.report.load.topic(plan.topic()).is_unique && voice.report.biased_sample().is_none();
     if let Some(key) = plan.heaviest_key.as_deref().filter(|_| has_traffic) {
-        let values = values![key = voice.words.short_key(Some(key)), share = voice.percent(plan.heaviest_share)];
+        let values = values![key = voice.short_key(Some(key)), share = voice.percent(plan.heaviest_share)];
         known.push(voice.message_with("own.known.heaviest", &values));
     }
     if let Some(current) = plan.current.filter(|_| !voice.report.is_unset(Setting::Partitions(plan.topic()))) {

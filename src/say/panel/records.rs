@@ -125,7 +125,7 @@ fn caveat(voice: &Voice) -> Text {
     };
     // The user selected a key that cannot be replayed.
     let rejection = match records.rejected_key.as_deref() {
-        Some(key) => voice.message_with("records.rejected", &values![key = voice.words.short_key(Some(key))]),
+        Some(key) => voice.message_with("records.rejected", &values![key = voice.short_key(Some(key))]),
         None => Text::default(),
     };
     Text::join([rejection, limits])
@@ -207,7 +207,7 @@ fn mark(voice: &Voice, pick: &Pick) -> Option<Text> {
         // The key in topic A or, if that is null, in topic B.
         lookup.key.as_ref().or(lookup.key_b.as_ref())?
     };
-    Some(voice.message_with("records.follow", &values![key = voice.words.short_key(Some(key))]))
+    Some(voice.message_with("records.follow", &values![key = voice.short_key(Some(key))]))
 }
 
 /// The headline of a fix's preview: the miss rate, and the result of the current lookup after the fix.
@@ -225,6 +225,6 @@ fn preview(preview: &Preview) -> Option<Sentence> {
         Some(EventOutcome::Miss) => "preview.lookup.miss",
         Some(_) => "preview.lookup.hit",
     };
-    let key = preview.voice.words.short_key(lookup.and_then(|event| event.key.as_deref()));
+    let key = preview.voice.short_key(lookup.and_then(|event| event.key.as_deref()));
     Some(Sentence::new(lead, preview.voice.message_with(id, &values![key = key])))
 }

@@ -97,7 +97,7 @@ fn about_key(voice: &Voice, trace: &TraceReport) -> Sentence {
     // `key_b` is the key in topic B, if that differs from the one in topic A.
     let key = match trace.key_b.as_deref() {
         Some(key_b) => voice.words.keys(Some(&trace.key), Some(key_b)),
-        None => voice.words.short_key(Some(&trace.key)),
+        None => voice.short_key(Some(&trace.key)),
     };
     if is_skipped(trace) {
         // "{key} was skipped: invalid for the key format."

@@ -130,7 +130,7 @@ fn share_group_breaks_join(voice: &Voice) -> Sentence {
 fn consumer_of_only_key(voice: &Voice) -> Sentence {
     // The only key is all of the load, so its consumer is the busiest.
     let consumer = voice.report.consumers.busiest.unwrap_or(0);
-    let values = values![n = consumer.to_string(), key = voice.words.short_key(headline::only_key(voice))];
+    let values = values![n = consumer.to_string(), key = voice.short_key(headline::only_key(voice))];
     // "Consumer {n} reads {key}."
     Sentence::new(voice.message_with("own.reader", &values), Text::default())
 }

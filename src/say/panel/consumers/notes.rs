@@ -188,9 +188,7 @@ fn hot_key(voice: &Voice) -> Option<Note> {
     let share = voice.percent(group.hot_key_share);
     let fair = voice.percent(group.fair_share);
     // "{key} alone is {share} of the load (an even share is {fair}), so no assignor can …"
-    let text = voice.message_with(
-        "say.consumers.hot",
-        &values![key = voice.words.short_key(Some(key)), share = share, fair = fair],
-    );
+    let text =
+        voice.message_with("say.consumers.hot", &values![key = voice.short_key(Some(key)), share = share, fair = fair]);
     Some(Note::new("hotkey", voice.plain_message("consumers.hotKey"), [text]))
 }

@@ -18,7 +18,7 @@ fn column(voice: &Voice, name: &str) -> Text {
     if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit()) {
         return voice.message_with("candidates.column", &values![n = name]);
     }
-    voice.words.short_key(Some(&crate::report::label(name.as_bytes())))
+    voice.short_key(Some(&crate::report::label(name.as_bytes())))
 }
 
 pub(in crate::say) fn name(voice: &Voice, candidate: &KeyCandidate) -> Text {

@@ -197,7 +197,7 @@ fn inconclusive_sample(voice: &Voice, Topic { settings, load, .. }: Topic, lead_
         n = load.keys,
         partition = busiest_number(load),
         share = voice.percent(load.busiest_share),
-        key = voice.words.short_key(load.busiest_key.as_deref()),
+        key = voice.short_key(load.busiest_key.as_deref()),
         keyShare = voice.percent(load.busiest_key_share),
     ];
     let lead = super::candidates::under_key_column(voice, voice.message_with(lead_id, &values));
@@ -219,7 +219,7 @@ fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text 
     let hot_share = load.hot_keys.first().map(|hot| hot.share);
     let share = hot_share.filter(|_| !has_one_partition).or(load.busiest_share);
     let key =
-        load.hot_keys.first().map(|hot| key_names::among(voice, &hot.key, &load.hot_key_names())).unwrap_or_default();
+        load.hot_keys.first().map(|hot| key_names::beside(voice, &hot.key, &load.hot_key_names())).unwrap_or_default();
     voice.message_with(
         id,
         &values![
@@ -289,7 +289,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         inTopic = in_topic(voice, settings),
         partition = busiest_number(load),
         ratio = ratio,
-        key = voice.words.short_key(load.busiest_key.as_deref()),
+        key = voice.short_key(load.busiest_key.as_deref()),
         share = voice.percent(load.busiest_key_share),
         n = load.keys,
         m = keys_on_busiest,

@@ -22,7 +22,7 @@ pub(in crate::say) fn with_neighbours(voice: &Voice, sentence: Sentence) -> Sent
             (false, 0) => "say.neighbours.none",
             (false, _) => "say.neighbours",
         };
-        let key = voice.words.short_key(row.key.as_deref());
+        let key = voice.short_key(row.key.as_deref());
         Some(voice.plural_message(id, &values![key = key, partition = row.a?.to_string(), n = others], others))
     })
 }

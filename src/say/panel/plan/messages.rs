@@ -144,7 +144,7 @@ fn comparison_values(voice: &Voice, plan: &PlanReport) -> Placeholders {
 fn traffic_values(voice: &Voice, plan: &PlanReport) -> Placeholders {
     Vec::from(values![
         // The key with the most traffic, and its share.
-        key = voice.words.short_key(plan.heaviest_key.as_deref()),
+        key = voice.short_key(plan.heaviest_key.as_deref()),
         heaviest = voice.percent(plan.heaviest_share),
         // The lower bound on the busiest consumer's share.
         floor = voice.percent(plan.floor),

@@ -33,13 +33,13 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport) -> Sentence {
     let stored_values = records.events.iter().filter(|event| event.kind == EventKind::Value).count() as u32;
     let values = values![
         // The stored value: its key, topic, partition and store number, and the topic's partition count.
-        key = voice.words.short_key(lookup.key.as_deref()),
+        key = voice.short_key(lookup.key.as_deref()),
         topicA = voice.topic_name(&settings.a),
         a = value_route.partition.to_string(),
         storeA = value_route.store(store).to_string(),
         countA = settings.a.partitions,
         // The record that looks it up: its key, topic, partition and store number, and the topic's partition count.
-        keyB = voice.words.short_key(lookup.key_b.as_deref()),
+        keyB = voice.short_key(lookup.key_b.as_deref()),
         topicB = voice.topic_name(&settings.b),
         b = lookup_route.partition.to_string(),
         storeB = lookup_route.store(store).to_string(),

@@ -19,7 +19,7 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
     let format_number = |number: u64| voice.words.weight(number as f64);
     let lag_of_old_partition = resize.lag.get(old_partition as usize).copied().unwrap_or(0);
     let values = values![
-        key = voice.words.short_key(Some(&resize.key)),
+        key = voice.short_key(Some(&resize.key)),
         topic = voice.topic_name(records.topic(&voice.report.settings)),
         // The topic's partition count before and after the resize.
         from = old_count,

@@ -21,7 +21,7 @@ fn part(voice: &Voice, row: &FamilyRow) -> Text {
     let tagged = row.group.as_ref().map(|group| &*group.name);
     let asked = row.choices.first().and_then(|choice| Some(choice.example.split_once('{')?.1.split_once('}')?.0));
     let in_example = row.parts.iter().find(|part| part.is_tagged).map(|part| &*part.text);
-    voice.words.short_key(tagged.or(asked).or(in_example).or(Some(&row.template)))
+    voice.short_key(tagged.or(asked).or(in_example).or(Some(&row.template)))
 }
 
 /// The headline of a large list if tags are on and a family's part is uncertain.
@@ -47,7 +47,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
         let values = values![
             part = part(voice, row),
             family = template(row),
-            tag = voice.words.short_key(group.map(|group| format!("{{{}}}", group.name)).as_deref()),
+            tag = voice.short_key(group.map(|group| format!("{{{}}}", group.name)).as_deref()),
             slot = number_or_dash(group.and_then(|group| group.slot))
         ];
         let rest = if group.is_some() { voice.message_with(id, &values) } else { sentence.rest };
@@ -57,8 +57,8 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let joined = tagged.clamp(1, tagging.groups);
     let values = values![
         m = joined,
-        a = voice.words.short_key(Some(&a.name)),
-        b = voice.words.short_key(Some(&b.name)),
+        a = voice.short_key(Some(&a.name)),
+        b = voice.short_key(Some(&b.name)),
         shareA = voice.percent(a.busiest_master),
         shareB = voice.percent(b.busiest_master),
         of = unit(voice)

@@ -41,8 +41,7 @@ fn lead(voice: &Voice, tagging: &TaggingReport) -> Text {
 /// Where all listed keys with the example's part are; `None` if its keys share a slot by chance.
 fn about_part(voice: &Voice, tagging: &TaggingReport, example: &Example) -> Option<Text> {
     let group = example.group;
-    let [part, tag] =
-        [group.part.clone(), format!("{{{}}}", group.part)].map(|text| voice.words.short_key(Some(&text)));
+    let [part, tag] = [group.part.clone(), format!("{{{}}}", group.part)].map(|text| voice.short_key(Some(&text)));
     let hashed = example.hashed_by_part().count() as u32;
     let slot = number_or_dash(example.hashed_by_part().next().map(|member| member.key.slot));
     if let Some(stray) = example.lacking_tag() {
@@ -95,7 +94,7 @@ pub(super) fn objection(voice: &Voice) -> Option<Sentence> {
     let without = objection.apart.and_then(|[_, other]| redis.charted_key(other));
     let [groups, split] = redis.tagging.as_ref()?.shown_groups();
     let values = values![
-        tag = voice.words.short_key(Some(&key.hashed)),
+        tag = voice.short_key(Some(&key.hashed)),
         n = objection.together.len() as u32,
         m = redis.input_keys(),
         groups = groups,
@@ -118,7 +117,7 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
     let redis = &voice.report.redis;
     let tag = redis.what_if().and(redis.hot_tags.first())?;
     let values = values![
-        tag = voice.words.short_key(Some(&tag.tag)),
+        tag = voice.short_key(Some(&tag.tag)),
         n = tag.keys,
         m = redis.input_keys(),
         share = voice.percent(tag.share),

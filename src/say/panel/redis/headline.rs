@@ -237,7 +237,7 @@ fn single_key(voice: &Voice) -> Option<Sentence> {
     let id = if has_hash_tag { "literal.tagged" } else { "literal.whole" };
     Some(Sentence::new(
         slot_and_master(voice, key),
-        voice.message_with(id, &values![tag = voice.words.short_key(Some(&key.hashed))]),
+        voice.message_with(id, &values![tag = voice.short_key(Some(&key.hashed))]),
     ))
 }
 
@@ -278,7 +278,7 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
         of = traffic_or_keys,
         slot = number_or_dash(busiest_slot.map(|slot| slot.slot)),
         slotShare = voice.percent(busiest_slot.and_then(|slot| slot.share)),
-        tag = voice.words.short_key(busiest_tag.map(|tag| &*tag.tag)),
+        tag = voice.short_key(busiest_tag.map(|tag| &*tag.tag)),
         tagSlot = number_or_dash(busiest_tag.map(|tag| tag.slot)),
         tagShare = voice.percent(busiest_tag.and_then(|tag| tag.share)),
     ];

@@ -42,6 +42,5 @@ fn slot_as_typed(voice: &Voice, row: &RedisRow) -> Text {
     let has_braces = settings.pattern_a.contains(['{', '}']) || row.key.contains(['{', '}']) || row.key.is_empty();
     let slot = if settings.tags { row.keys.first().map(|key| key.slot) } else { row.other_slots.first().copied() };
     let Some(slot) = slot.filter(|_| !has_braces) else { return Text::default() };
-    voice
-        .message_with("prefixes.asTyped", &values![id = voice.words.short_key(Some(&row.key)), slot = slot.to_string()])
+    voice.message_with("prefixes.asTyped", &values![id = voice.short_key(Some(&row.key)), slot = slot.to_string()])
 }

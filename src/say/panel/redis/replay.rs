@@ -47,7 +47,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     sentences.extend(replay.hot_key.as_ref().map(|(key, share)| {
         voice.message_with(
             "replay.hotKey",
-            &values![key = voice.words.short_key(Some(key)), share = voice.percent(Some(*share))],
+            &values![key = voice.short_key(Some(key)), share = voice.percent(Some(*share))],
         )
     }));
     Some(Sentence::new(sentences.remove(0), Text::join(sentences)))
@@ -55,7 +55,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
 
 /// What it is, and its cure.
 fn obstacle(voice: &Voice, Obstacle { kind, count, example }: &Obstacle) -> [Text; 2] {
-    let values = values![n = *count, key = voice.words.short_key(Some(&label(example)))];
+    let values = values![n = *count, key = voice.short_key(Some(&label(example)))];
     ["", ".cure"].map(|part| voice.plural_message(&format!("obstacle.{}{part}", kind.id()), &values, *count))
 }
 
@@ -73,7 +73,7 @@ fn load(voice: &Voice, tagging: &TaggingReport) -> Option<Text> {
         tagging.families.iter().filter(has_one_tag).find_map(|row| row.group.as_ref()).filter(|_| tagging.renamed > 0);
     let is_uneven = matches!(answer(voice.report), RedisAnswer::LiteralKeys(Balance::Uneven | Balance::HotTag));
     let values = values![
-        tag = voice.words.short_key(tag.map(|group| &*group.name)),
+        tag = voice.short_key(tag.map(|group| &*group.name)),
         n = tag.map_or(0, |group| group.keys),
         share = voice.percent(fullest.share),
         of = super::headline::unit(voice)

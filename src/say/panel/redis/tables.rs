@@ -129,7 +129,7 @@ pub(super) fn slots(table: &TableBuilder) -> Table {
 
 /// What each choice of hash tag would do to the key patterns.
 pub(super) fn tag_options(table: &TableBuilder) -> Table {
-    let Voice { report, words, .. } = table.voice;
+    let report = table.voice.report;
     let columns = [
         table.text_column("tag", "table.tag"),
         table.number_column("pairs", "table.pairs"),
@@ -154,7 +154,7 @@ pub(super) fn tag_options(table: &TableBuilder) -> Table {
         // The option's name is followed by an example tag, as in "whole key {BBCA}".
         if !row.example.is_empty() {
             name.extend(" {");
-            name.extend(words.short_key(Some(&row.example)));
+            name.extend(table.voice.short_key(Some(&row.example)));
             name.extend("}");
         }
         let same_slot_pairs = row.together;

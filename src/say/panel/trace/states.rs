@@ -85,7 +85,7 @@ pub(super) fn table(table: &TableBuilder) -> Table {
     });
     let caption = if compared.is_some() { "trace.states.compared" } else { "trace.states" };
     let mut built = table.build(caption, columns, rows);
-    let values = values![hash = hash, key = voice.words.short_key(Some(key)), other = voice.words.short_key(compared)];
+    let values = values![hash = hash, key = voice.short_key(Some(key)), other = voice.short_key(compared)];
     built.caption = if states.is_empty() { Text::default() } else { voice.message_with(caption, &values) };
     built
 }

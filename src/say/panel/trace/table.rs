@@ -10,7 +10,7 @@ use super::is_hashed;
 use crate::{
     report::{Pick, TopicSettings, TraceSide, kind::Divergence},
     say::{
-        Piece, Text, Voice, names,
+        Piece, Text, names,
         table::{Cell, Highlight, Row, Table, TableBuilder},
         words::NOTHING,
     },
@@ -70,7 +70,7 @@ pub(super) fn route(table: &TableBuilder) -> Table {
 }
 
 fn selected_steps(table: &TableBuilder, is_shown: impl Fn(Step) -> bool) -> Table {
-    let Voice { report, words, .. } = table.voice;
+    let report = table.voice.report;
     let [a, b] = table.topic_columns();
     let columns = [table.text_column("step", "table.step"), a, b];
     let Some(trace) = &report.trace else {
@@ -93,7 +93,7 @@ fn selected_steps(table: &TableBuilder, is_shown: impl Fn(Step) -> bool) -> Tabl
     });
     let mut steps = table.build("table.trace", columns, rows);
     // `build` cannot fill in a caption's placeholders.
-    steps.caption = table.voice.message_with("table.trace", &values![key = words.short_key(Some(&trace.key))]);
+    steps.caption = table.voice.message_with("table.trace", &values![key = table.voice.short_key(Some(&trace.key))]);
     steps
 }
 

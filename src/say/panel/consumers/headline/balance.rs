@@ -84,7 +84,7 @@ fn heaviest_key_of(voice: &Voice, busiest: u32) -> Text {
         return even_share(voice);
     };
     let values = values![
-        key = voice.words.short_key(row.key.as_deref()),
+        key = voice.short_key(row.key.as_deref()),
         share = voice.percent(row.key_share),
         fair = voice.percent(voice.report.consumers.fair_share)
     ];
