@@ -13,7 +13,7 @@ use self::{
 use super::{
     Chart, Extras,
     geometry::Rect,
-    key_labels, number,
+    number,
     pen::{MEAN_DASH, Pen},
     placement::Space,
     scene::Font,
@@ -62,8 +62,7 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     let top = if report.is_single() { 0.0 } else { TEXT_LINE };
     let most_rows = topics.iter().map(|topic| topic.rows.len()).max().unwrap_or(0).max(1);
     let row_height = ((pen.look.height - top - rows::HEADER_HEIGHT) / most_rows as f64).floor().min(MAX_ROW_HEIGHT);
-    let shorten = |key: &str, columns| key_labels::label(report, key, columns);
-    let rows = Rows::new(pen, &topics, width, &shorten);
+    let rows = Rows::new(pen, &topics, width, report);
     for ((index, topic), side) in (0..).zip(&topics).zip(sides) {
         let area = Rect::new((width + gap) * f64::from(index), top, width, pen.look.height - top);
         if !report.is_single() {

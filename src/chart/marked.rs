@@ -52,8 +52,13 @@ impl MarkedKey<'_> {
 
     /// A [pill](Self::pill) that also names the partition in topic A, for a chart that does not number it.
     pub fn pill_with_partition(self, max_width: f64) -> Pill {
-        let partition = self.key.a.map_or_else(|| "?".into(), |partition| partition.to_string());
-        self.pill_ending_in(&format!(" → {partition}"), Side::A, max_width)
+        self.pill_ending_in(&format!(" → {}", partition_text(self.key.a)), Side::A, max_width)
+    }
+
+    /// A [pill](Self::pill) that names both partitions, for a place where it could seem to belong to another line or lane.
+    pub fn pill_with_route(self, max_width: f64) -> Pill {
+        let [a, b] = [self.key.a, self.key.b].map(partition_text);
+        self.pill_ending_in(&format!(" {a}→{b}"), Side::A, max_width)
     }
 
     fn pill_ending_in(self, suffix: &str, side: Side, max_width: f64) -> Pill {
@@ -67,6 +72,10 @@ impl MarkedKey<'_> {
             is_filled: self.role == Role::Draft,
         }
     }
+}
+
+pub(super) fn partition_text(partition: Option<u32>) -> String {
+    partition.map_or_else(|| "?".into(), |partition| partition.to_string())
 }
 
 /// A key's name in a rounded box, which is filled with ink for the draft and otherwise outlined.

@@ -7,18 +7,15 @@ use core::cmp::Reverse;
 
 use super::model::{Emphasis, Row, RowState, Segment, colors};
 use crate::{
-    chart::{number, pen::Pen, scene::Font, theme::Rgb},
+    chart::{key_labels, number, pen::Pen, scene::Font, theme::Rgb},
     order::OrderBy,
-    report::load::hot::Tone,
+    report::{Report, load::hot::Tone},
     text::{distinct::MIN_COLUMNS, labels::fill, shorten::columns},
 };
 
 pub(super) const PADDING: f64 = 3.0;
 /// Between the bar and a text, and between two texts.
 const GAP: f64 = 5.0;
-
-/// A key in so many columns; `None` if it would be illegible.
-pub(super) type Shorten<'a> = &'a dyn Fn(&str, usize) -> Option<String>;
 
 pub(super) struct Label {
     pub x: f64,
@@ -38,7 +35,7 @@ impl Label {
 pub(super) struct Labeller<'a> {
     pub pen: &'a Pen<'a>,
     pub row: &'a Row<'a>,
-    pub shorten: Shorten<'a>,
+    pub report: &'a Report,
     /// Of the whole scale.
     pub width: f64,
     /// Whether long names and counts appear only if the row is hot.
@@ -50,10 +47,18 @@ type Placed<'a> = (&'a Segment<'a>, [f64; 2]);
 
 impl Labeller<'_> {
     pub fn labels(&self) -> Vec<Label> {
+        match self.lay_out(0) {
+            (labels, 0) => labels,
+            (_, covered) => self.lay_out(covered).0,
+        }
+    }
+
+    /// The texts, and the number of keys that a name covers and no text counts. That many `covered` keys are counted after the name.
+    fn lay_out(&self, covered: u32) -> (Vec<Label>, u32) {
         let placed = self.row.stacked().map(|(segment, ends)| (segment, ends.map(|end| (end * self.width).round())));
         let (mut emphasized, mut others): (Vec<_>, Vec<_>) = placed.partition(|key| self.must_follow(*key));
         emphasized.order_by_key(|(segment, _)| Reverse(segment.emphasis));
-        let (mut notes, mut named) = self.notes(&emphasized, &others);
+        let (mut notes, mut named) = self.notes(&emphasized, &others, covered);
         let limit = notes.first().map_or(self.width, |note| note.x - PADDING);
         let (mut labels, mut named_end) = (Vec::new(), 0.0);
         others.retain(|&(segment, [start, end])| {
@@ -62,17 +67,21 @@ impl Labeller<'_> {
             (named, named_end) = (named + 1, end);
             false
         });
-        if self.row.state < RowState::Pinned {
+        let mut uncounted = 0;
+        if self.row.state < RowState::Pinned && covered == 0 {
             let start = notes.last().map_or(0.0, |note| note.right() + 2.0 * GAP).max(self.bar_end());
             let unnamed = self.row.keys.unwrap_or(0).saturating_sub(named);
             let mut rest = self.following(&others, unnamed, start);
             if rest.is_empty() {
                 rest.extend(self.count(unnamed, named > 0, [named_end, limit], start));
             }
+            if rest.is_empty() && notes.iter().any(|note| note.background.is_some()) {
+                uncounted = unnamed;
+            }
             notes.extend(rest);
         }
         labels.extend(notes);
-        labels
+        (labels, uncounted)
     }
 
     fn bar_end(&self) -> f64 {
@@ -81,7 +90,17 @@ impl Labeller<'_> {
 
     fn fit(&self, segment: &Segment, width: f64) -> Option<String> {
         let (name, room) = (segment.name?, font(segment).columns_in(width.max(0.0)));
-        (room >= columns(name).min(MIN_COLUMNS)).then(|| (self.shorten)(name, room))?
+        (room >= columns(name).min(MIN_COLUMNS)).then(|| key_labels::label(self.report, name, room))?
+    }
+
+    /// The name in the first of these widths in which it is legible, or else its distinctive middle in the largest.
+    fn fit_anyway(&self, segment: &Segment, widths: [f64; 3]) -> Option<String> {
+        let legible =
+            widths.into_iter().find_map(|room| Some(self.with_share(segment, self.fit(segment, room)?, room)));
+        let room = font(segment).columns_in(widths.into_iter().fold(0.0, f64::max));
+        legible.or_else(|| {
+            segment.name.filter(|_| room >= MIN_COLUMNS).map(|name| key_labels::fit(self.report, name, room))
+        })
     }
 
     /// Whether a key must be named, and has more room outside its segment.
@@ -108,8 +127,8 @@ impl Labeller<'_> {
     }
 
     /// The emphasized names and a selected row's numbers, and how many of the row's keys those name. They cover the bar's end if they must.
-    fn notes(&self, keys: &[Placed], others: &[Placed]) -> (Vec<Label>, u32) {
-        let (theme, right) = (self.pen.theme, self.width - 2.0 * PADDING);
+    fn notes(&self, keys: &[Placed], others: &[Placed], covered: u32) -> (Vec<Label>, u32) {
+        let (theme, labels, right) = (self.pen.theme, &self.pen.look.labels, self.width - 2.0 * PADDING);
         let after_bar = self.width - self.bar_end();
         // An emphasized name in its segment keeps up to half of the row.
         let name_end = |(segment, [start, end]): &Placed| {
@@ -127,11 +146,13 @@ impl Labeller<'_> {
         for (position, (segment, _)) in keys.iter().enumerate() {
             let part = |room: f64| (room - used) / (keys.len() - position) as f64;
             let rooms = [part(after_bar), part(spare), room_beside(segment.emphasis) - used];
-            let Some((name, room)) = rooms.into_iter().find_map(|room| Some((self.fit(segment, room)?, room))) else {
-                continue;
+            let count = (covered > 0 && position + 1 == keys.len())
+                .then(|| format!(" {}", fill(labels.more(), &number::count(covered, labels))));
+            let fit = |suffix: &str| {
+                Some(self.fit_anyway(segment, rooms.map(|room| room - font(segment).text_width(suffix)))? + suffix)
             };
+            let Some(text) = count.and_then(|count| fit(&count)).or_else(|| fit("")) else { continue };
             let color = if segment.tone == Tone::HotKey { theme.off } else { theme.ink };
-            let text = self.with_share(segment, name, room);
             let label = Label { x: used, text, font: font(segment), color, background: None };
             used = label.right() + 2.0 * GAP;
             named += u32::from(segment.emphasis < Emphasis::Draft || segment.id.is_some());

@@ -4,7 +4,7 @@ use alloc::{vec, vec::Vec};
 
 use super::{
     TEXT_LINE,
-    labels::{Label, Labeller, PADDING, Shorten},
+    labels::{Label, Labeller, PADDING},
     mean_label,
     model::{Emphasis, Row, RowState, Topic, colors},
 };
@@ -17,7 +17,7 @@ use crate::{
         placement::{LINE_HEIGHT, Space},
         scene::Font,
     },
-    report::Pick,
+    report::{Pick, Report},
     text::labels::fill,
 };
 
@@ -39,11 +39,11 @@ pub(super) struct Rows<'a> {
     /// From a row's left edge to its bar.
     margin: f64,
     is_narrow: bool,
-    shorten: Shorten<'a>,
+    report: &'a Report,
 }
 
 impl<'a> Rows<'a> {
-    pub fn new(pen: &Pen, topics: &[Topic], width: f64, shorten: Shorten<'a>) -> Self {
+    pub fn new(pen: &Pen, topics: &[Topic], width: f64, report: &'a Report) -> Self {
         let is_narrow = width < MIN_ROOMY_WIDTH;
         let last_rows = topics.iter().flat_map(|topic| topic.rows.iter().rev().take(2));
         let numbers =
@@ -53,7 +53,7 @@ impl<'a> Rows<'a> {
         let [least, most] = extremes.map(|share| Font::STRONG.text_width(&number::percent(share, &pen.look.labels)));
         let number_width = (numbers.fold(0.0, f64::max) + if is_narrow { 4.0 } else { 14.0 }).ceil();
         let margin = (number_width + least.max(most) + if is_narrow { 9.0 } else { 18.0 + ICON_SIZE }).ceil();
-        Self { number_width, margin, is_narrow, shorten }
+        Self { number_width, margin, is_narrow, report }
     }
 
     /// The part of an area that the scale spans.
@@ -113,7 +113,7 @@ impl<'a> Rows<'a> {
         draw_bar(pen, row, bar, keyboard_row);
 
         let is_brief = self.is_narrow && !row.is_hot;
-        let labels = Labeller { pen, row, shorten: self.shorten, width: plot.width, is_brief }.labels();
+        let labels = Labeller { pen, row, report: self.report, width: plot.width, is_brief }.labels();
         draw_marks(pen, topic, row, plot, &labels);
         for label in labels {
             let area =

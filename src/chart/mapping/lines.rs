@@ -18,7 +18,9 @@ use crate::{
         Look,
         geometry::{Point, Rect, curve},
         hit::{Layer, Shape},
-        key_labels, number,
+        key_labels,
+        marked::partition_text,
+        number,
         pen::{MISMATCH_DASH, Pen, RANDOM_DASH, SHORT_MISMATCH_DASH, Tooltip},
         scene::{Font, UNIT},
         side::Side,
@@ -128,7 +130,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
         draw_overflow(pen, &lanes, overflow);
     }
     if !lanes.names_some() {
-        labels::name_notable_keys(pen, &lanes, report, &key_lines, &notable);
+        labels::name_notable_keys(pen, &lanes, report, states, &key_lines, &notable);
     }
     let occupied = overlay::Occupied::by_lines(&key_lines);
     add_hit_regions(pen, &lanes, &key_lines);
@@ -351,7 +353,7 @@ fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Lin
         {
             y = previous.center_y() + previous.height + TOOLTIP_GAP;
         }
-        let [a, b] = line.partitions.map(|partition| partition.map_or_else(|| "?".into(), |number| number.to_string()));
+        let [a, b] = line.partitions.map(partition_text);
         let value = format!("{a} → {b}");
         // Beyond the rails, it would cover names and partition numbers.
         let room = if lanes.is_small { pen.look.width } else { lanes.inner_width() };

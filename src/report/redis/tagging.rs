@@ -318,7 +318,7 @@ impl WhatIf {
             blocks: if groups.keys <= SMALL_LIST {
                 blocks.of_small_list(scenario)
             } else {
-                blocks.of_large_list(pinned)
+                blocks.of_large_list(scenario, pinned)
             },
             pinned_family,
             objection: self.objection.clone(),

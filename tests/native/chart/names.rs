@@ -203,3 +203,14 @@ fn the_name_of_a_marked_key_covers_no_partition_number() {
         }
     }
 }
+
+#[test]
+fn a_name_between_the_rails_has_its_partitions_and_gives_way_to_the_readers_key() {
+    let rows = "ferry-oslo,40;ferry-kiel,22;ferry-tromsø,9;tug 7,5;barge-0042,12;pilot@bergen.no,3;ferry-visby,17";
+    let look = Told("height=250").look(Chart::Mapping, 340.0);
+    let drawn = |fields| texts(Chart::Mapping, &reported(&format!("v1:a=4&b=10&rows={rows}{fields}"), None), &look);
+    assert!(drawn("").iter().any(|(text, _)| text.ends_with(" 2→8")), "{:?}", drawn(""));
+    let texts = drawn("&yours=1,000");
+    let (_, yours) = texts.iter().find(|(text, _)| text == "1,000").expect("the reader's key");
+    assert_eq!(texts.iter().filter(|(_, area)| overlap(area, yours)).count(), 1, "{texts:?}");
+}

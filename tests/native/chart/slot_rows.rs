@@ -244,3 +244,13 @@ fn above_forty_keys_a_share_that_tags_change_is_shown_before_and_after() {
     assert_eq!(changes(&keys), ["0%", "80%", "20%"]);
     assert!(changes(&keys[..40]).is_empty());
 }
+
+#[test]
+fn the_keys_of_a_command_are_the_first_rows_of_a_large_list() {
+    let keys: Vec<_> = (1..=60).flat_map(|id| [format!("user:{id}:cart"), format!("user:{id}:name")]).collect();
+    for (switch, expected) in [("off", ["user:7:cart", "user:52:cart"]), ("on", ["7}:cart", "52}:cart"])] {
+        let fields = format!("redis.part=2&redis.tags={switch}&redis.command=MGET%20user:7:cart%20user:52:cart");
+        let rows = rows(&evaluate(&keys, &fields), 358.0, 240);
+        assert!(rows[0].0.ends_with(expected[0]) && rows[1].0.ends_with(expected[1]), "{rows:?}");
+    }
+}

@@ -89,11 +89,24 @@ pub(super) fn notable_keys(report: &Report, states: &States) -> Vec<u32> {
 }
 
 /// Puts a pill on the line of each notable key that has no label. The newest typed key gets one at each rail where others have names.
-pub(super) fn name_notable_keys(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Line], ids: &[u32]) {
+pub(super) fn name_notable_keys(
+    pen: &mut Pen,
+    lanes: &Lanes,
+    report: &Report,
+    states: &States,
+    key_lines: &[Line],
+    ids: &[u32],
+) {
     let [left, right] = Side::BOTH.map(|side| lanes.rail_x(side) + side.inward() * PILL_GAP);
     let mut space = Space::new(Rect::new(left, 0.0, right - left, lanes.height()));
+    // The pill of a draft would cover half of a name in its lane.
+    let draft = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
+    let draft_y = draft.and_then(|draft| draft.key.a).map(|lane| lanes.center_y(lane));
+    let reach = f64::midpoint(lanes.lane_height.max(PILL_HEIGHT), PILL_HEIGHT);
+    let is_clear = |place: &Rect| draft_y.is_none_or(|y| (place.center_y() - y).abs() >= reach);
     for line in ids.iter().filter_map(|id| key_lines.iter().find(|line| line.key.id == *id)) {
-        let pill = |side| MarkedKey { report, key: line.key, role: Role::Typed }.pill(side, right - left);
+        let marked = MarkedKey { report, key: line.key, role: Role::Typed };
+        let pill = |side| marked.pill(side, right - left);
         let is_missing = |&side: &Side| line.label(side).is_none() && line.partitions[side].is_some();
         let fits_twice = lanes.has_names == [true; 2] && 2.0 * pill(Side::A).width() <= right - left;
         if fits_twice && report.typed.first() == Some(&line.key.id) {
@@ -109,7 +122,7 @@ pub(super) fn name_notable_keys(pen: &mut Pen, lanes: &Lanes, report: &Report, k
         if Side::BOTH.into_iter().any(|side| line.label(side).is_some()) {
             continue;
         }
-        let pill = pill(Side::A);
+        let pill = marked.pill_with_route(right - left);
         let [from, to] = line.ends(lanes);
         let points = curve(from, to);
         // A crowded line has further pills above and below it, unless they would seem to be in another partition's row.
@@ -122,7 +135,7 @@ pub(super) fn name_notable_keys(pen: &mut Pen, lanes: &Lanes, report: &Report, k
                 (keep_inside(x, pill.width(), left..=right), keep_inside(y, PILL_HEIGHT, 0.0..=lanes.height()));
             Rect::centered(center, pill.width().min(right - left), PILL_HEIGHT)
         };
-        if let Some(place) = space.claim(centers.map(place)) {
+        if let Some(place) = space.claim(centers.map(place)).filter(is_clear) {
             pill.draw(pen, place.center());
         }
     }

@@ -1,10 +1,10 @@
 //! Chooses the [blocks](Block) of complete keys: all keys of a small list, or else some groups or keys.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::WhatIf;
 use crate::{
-    order::OrderBy,
+    order::{OrderBy, tree_of},
     redis::{lookup, recording::Recording, slot},
     report::{
         label,
@@ -52,7 +52,8 @@ impl Blocks<'_> {
     }
 
     /// One group of each family and the heaviest groups, or else the heaviest keys. The pinned key and the heaviest tag are among them.
-    pub fn of_large_list(&self, pinned: Option<u32>) -> Vec<Block> {
+    /// The keys of typed commands come first, in place of their groups.
+    pub fn of_large_list(&self, scenario: &Scenario, pinned: Option<u32>) -> Vec<Block> {
         let groups = &self.what_if.groups;
         let mut listed: Vec<u32> = Vec::new();
         for group in groups.by_listed_row.iter().filter_map(|(_, heaviest)| *heaviest).chain(groups.listed.clone()) {
@@ -75,6 +76,9 @@ impl Blocks<'_> {
         }
         let tag = self.of_heaviest_tag().filter(|tag| !blocks.iter().any(|block| block.has_key(tag.members[0].id)));
         blocks.splice(..0, tag);
+        let sets = self.sets_of_commands(scenario);
+        blocks.retain(|block| !sets.iter().flatten().any(|id| block.has_key(*id)));
+        blocks.splice(..0, sets.iter().map(|ids| self.of_keys(ids)));
         blocks
     }
 
@@ -90,11 +94,16 @@ impl Blocks<'_> {
     fn sets_of_commands(&self, scenario: &Scenario) -> Vec<Vec<u32>> {
         let lines = scenario.redis.command.as_deref().map(lookup::commands).unwrap_or_default();
         let Recording { keys, units, .. } = Recording::of_commands(lines.into_iter().filter_map(|line| line.words));
-        let id_of = |key: &u32| {
-            let is_key =
-                |id: &u32| key_at(self.rows, *id as usize).is_some_and(|listed| *listed == keys[*key as usize]);
-            (0..self.rows.len() as u32).find(is_key)
-        };
+        if keys.len() < 2 {
+            return Vec::new();
+        }
+        let mut ids: BTreeMap<&[u8], Option<u32>> = tree_of(keys.iter().map(|key| (&key[..], None)));
+        for row in 0..self.rows.len() {
+            if let Some(id) = key_at(self.rows, row).and_then(|key| ids.get_mut(&*key)) {
+                id.get_or_insert(row as u32);
+            }
+        }
+        let id_of = |key: &u32| ids[&keys[*key as usize][..]];
         let mut sets: Vec<Vec<u32>> = Vec::new();
         for unit in &units {
             let mut ids: Vec<_> = unit.keys.iter().filter_map(id_of).collect();
