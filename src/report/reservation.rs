@@ -4,7 +4,7 @@ use super::{
     Overall, Report,
     fix::group::library_without_assignor,
     kind::{CheckKind, VerdictKind},
-    load::KeyCandidate,
+    load::{KeyCandidate, traits::Order},
     panel::{self, consumers::ConsumersAnswer, load::LoadAnswer},
     weight,
 };
@@ -46,6 +46,10 @@ pub(crate) enum Reservation {
     ByChance,
     /// The recommended partition count rests on an assumed number of consumers.
     AssumedGroup,
+    /// The recommended partition count leaves this many consumers without a partition of the topic.
+    SpareConsumers(TopicId, u32),
+    /// The consumers' capacity is compared with one topic's rate, but they read other topics too.
+    OneTopic(TopicId),
     /// A resize is compared with today's salted keys, but the partition count decides which keys are hot.
     OtherHotKeys,
 }
@@ -87,8 +91,10 @@ impl Report {
             {
                 self.about_join()
             }
-            Panel::Plan => skipped.or_else(|| self.about_plan()),
-            Panel::Lag => skipped,
+            Panel::Plan => skipped
+                .or_else(|| self.about_plan())
+                .or_else(|| self.about_spare_consumers().or_else(|| self.about_capacity()).filter(|_| is_clear)),
+            Panel::Lag => skipped.or_else(|| self.about_capacity().filter(|_| is_clear)),
             Panel::Change => {
                 let topic = self.settings.topic(TopicId::named(self.change.as_ref()?.of));
                 (is_clear && topic.salt > 0 && topic.salted == "hot").then_some(Reservation::OtherHotKeys)
@@ -137,6 +143,11 @@ impl Report {
     /// Whether topics A and B are joined, and both have a salt.
     pub(crate) fn has_salted_join(&self) -> bool {
         self.settings.is_joined() && self.settings.a.salt > 1 && self.settings.b.salt > 1
+    }
+
+    /// Whether a key of topic A or B gets a salt.
+    pub(crate) fn has_salted_keys(&self) -> bool {
+        TopicId::PAIR.into_iter().any(|topic| self.load.topic(topic).traits.order == Order::LostToSalt)
     }
 
     fn about_join(&self) -> Option<Reservation> {
@@ -192,6 +203,17 @@ impl Report {
         let fair_share = allowed(busiest.partitions) / f64::from(group.partitions);
         is_somewhat_uneven(busiest.share? / fair_share, weight(load.total) * fair_share, load.traits.dispersion)
             .then_some(Reservation::UnevenConsumers)
+    }
+
+    fn about_spare_consumers(&self) -> Option<Reservation> {
+        let plan = self.plan.as_ref().filter(|_| !self.settings.is_share_group())?;
+        let spare = plan.recommended.consumers.saturating_sub(plan.recommended.count);
+        (spare > 0).then_some(Reservation::SpareConsumers(plan.topic(), spare))
+    }
+
+    fn about_capacity(&self) -> Option<Reservation> {
+        let plan = self.plan.as_ref()?;
+        (plan.capacity_share.is_some() && !self.is_single()).then_some(Reservation::OneTopic(plan.topic()))
     }
 
     fn about_plan(&self) -> Option<Reservation> {

@@ -7,7 +7,10 @@ use alloc::{
 
 use serde::Serialize;
 
-use super::{Text, Voice, panel::diagnoses_cluster_output};
+use super::{
+    Text, Voice,
+    panel::{diagnoses_cluster_output, mapping::bars},
+};
 use crate::{
     report::{
         Origin,
@@ -83,7 +86,9 @@ fn placement(voice: &Voice, panel: Panel) -> Text {
     } else if report.is_single() {
         let count = report.settings.a.partitions;
         voice.message_with("companion.used", &values![n = count - report.load.a.empty_partitions(), m = count])
-    } else if report.keys.counts_rows() {
+    } else if report.keys.counts_rows()
+        || (panel == Panel::Mapping && report.has_mapping_bars() && bars::shows_traffic(voice))
+    {
         let share = voice.percent(report.alignment.matching_traffic_share());
         voice.message_with("companion.traffic", &values![share = share])
     } else if panel == Panel::Mapping || matching == compared {
@@ -142,6 +147,14 @@ mod tests {
         assert_eq!(captions("v1:topics=1"), ["load! Partition 0 has 54%"]);
         assert!(captions("v1:panel=consumers").is_empty());
         assert!(captions("v1:topics=1&workload=uniform&keys=100&events=1000").is_empty());
+    }
+
+    #[test]
+    fn the_caption_of_mapping_has_the_unit_of_its_bars() {
+        let mapping = |fields| captions(&format!("{OWN}&patterns=k-<1..99>&{fields}")).concat();
+        assert!(mapping("panel=load&rows=hot,900").contains("of the traffic matches"));
+        assert!(mapping("panel=alignment&rows=hot,900").contains("of 100 keys matching"));
+        assert!(mapping("panel=load&rows=plain").contains("of 100 keys matching"));
     }
 
     #[test]

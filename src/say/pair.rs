@@ -88,7 +88,9 @@ pub(super) fn matching_keys(voice: &Voice) -> Text {
         return matching_records(voice);
     }
     let all_match = matching == keys;
-    if verdict.kind() == VerdictKind::AlignedByLuck {
+    if verdict.kind() == VerdictKind::AlignedByLuck && has_unused_salt(voice) {
+        voice.message("say.untilSalted")
+    } else if verdict.kind() == VerdictKind::AlignedByLuck {
         // "All {n} keys have matching partitions, but only by chance."
         voice.count_if_any("say.byLuck", keys)
     } else if all_match && verdict.kind() == VerdictKind::SplitByConsumers {
@@ -102,6 +104,16 @@ pub(super) fn matching_keys(voice: &Voice) -> Text {
         // "Only {n} of {m} keys have matching partitions."
         voice.plural_message("say.only", &values![n = matching, m = keys], matching)
     }
+}
+
+pub(super) fn differ_in_salt(voice: &Voice) -> bool {
+    let [a, b] = voice.pair().map(|topic| topic.settings);
+    a.salt != b.salt
+}
+
+/// Whether the topics differ in a salt for hot keys, of which there are none, and in neither count nor partitioner.
+fn has_unused_salt(voice: &Voice) -> bool {
+    differ_in_salt(voice) && failed_conditions(voice) == [CheckKind::Key] && !voice.report.has_salted_keys()
 }
 
 /// The share of the records with matching partitions, if only record counts are known.
@@ -334,6 +346,9 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
     if problem_is_in_other_topics {
         // "Select the topics that differ as A and B …"
         return Some(voice.plain_message("advice.topics-differ"));
+    }
+    if *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::AlignedByLuck)).answer && has_unused_salt(voice) {
+        return Some(voice.plain_message("fix.removeSalt"));
     }
     let has_failed_check = verdict.failed().next().is_some();
     if !answer.is_problem() || !has_failed_check {

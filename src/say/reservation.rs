@@ -29,6 +29,8 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         Reservation::SplitElsewhere => "reserved.split",
         Reservation::ByChance => "reserved.chance",
         Reservation::AssumedGroup => "reserved.group",
+        Reservation::SpareConsumers(..) => "reserved.spare",
+        Reservation::OneTopic(_) => "reserved.oneTopic",
     })
 }
 
@@ -88,14 +90,21 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             (voice.message("reserved.uncounted"), voice.message("reserved.uncounted.rest"))
         }
         Reservation::SaltedJoin => {
-            let is_salted = TopicId::PAIR.into_iter().any(|id| report.load.topic(id).traits.order == Order::LostToSalt);
-            let is_unused = report.settings.a.salted == "hot" && report.keys.distinct > 0 && !is_salted;
+            let is_unused = report.settings.a.salted == "hot" && report.keys.distinct > 0 && !report.has_salted_keys();
             let rest = if is_unused { "reserved.salted.unused" } else { "caveat.salt" };
             (voice.message("reserved.salted.lead"), voice.message(rest))
         }
         Reservation::SplitElsewhere => (voice.message("reserved.split.lead"), voice.message("reserved.split.rest")),
         Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
         Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
+        Reservation::SpareConsumers(topic, n) => {
+            let values = values![n = n, topic = voice.topic_name(report.settings.topic(topic))];
+            (voice.plural_message("reserved.spare.lead", &values, n), Text::join([plain.lead, plain.rest]))
+        }
+        Reservation::OneTopic(topic) => {
+            let values = values![topic = voice.topic_name(report.settings.topic(topic))];
+            (conditional::under(voice, voice.message_with("reserved.oneTopic.lead", &values), &plain.lead), plain.rest)
+        }
         Reservation::AssumedGroup => {
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
             (conditional::under(voice, group, &plain.lead), plain.rest)
@@ -147,6 +156,16 @@ mod tests {
     }
 
     #[test]
+    fn an_unused_salt_is_named_and_the_sign_of_three_topics_does_not_depend_on_the_pair() {
+        let salted = "panel=mapping&join=keyed&patterns=k-<1..900>&a=12&b=12&a.salt=8&a.salted=hot";
+        assert!(answer(&format!("{salted}&topics=2")).1.starts_with("The keys match only until one is hot"));
+        for other in ["b", "t3"] {
+            let (sign, headline, _) = answer(&format!("{salted}&topics=3&t3=12&{other}.salt=8&{other}.salted=hot"));
+            assert!(sign == Sign::Mismatch && headline.contains("salt"), "{sign:?} {headline}");
+        }
+    }
+
+    #[test]
     fn a_reservation_is_grey_and_leads_the_headline_and_a_figure() {
         for (fields, lead) in [
             ("a=2&rows=BBCA,71;TLKM,29", "The load is somewhat uneven: one partition has 71%."),
@@ -165,6 +184,12 @@ mod tests {
             ("a=1&rows=BBCA&a.salt=4&a.salted=hot&panel=change&change=6", "Keys that turn hot"),
             ("topics=2&b.format=long&rows=ann,135;bob,100;cy,120;2866,54", "The key format rejects 3 keys"),
             ("a=2&patterns=2026-<01..12>-<01..28>", "The keys are times"),
+            ("a=8&patterns=k-<1..900>&members=10&panel=plan", "2 consumers get no partition of my-topic."),
+            (
+                "topics=2&a=8&b=1&patterns=k-<1..900>&rate=4000&capacity=900&members=8&panel=lag",
+                "Counting only my-topic, the consumers keep up.",
+            ),
+            ("topics=2&a=8&b=1&patterns=k-<1..900>&rate=4000&capacity=900&members=8&panel=plan", "Counting only"),
             ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {
             let (sign, headline, line) = answer(fields);

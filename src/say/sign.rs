@@ -2,7 +2,7 @@
 
 use super::Voice;
 use crate::{
-    report::{panel, signed::Sign},
+    report::{kind::VerdictKind, panel, signed::Sign},
     scenario::Panel,
 };
 
@@ -14,6 +14,7 @@ pub(super) fn of_result(voice: &Voice) -> Sign {
         Sign::Clear | Sign::Problem if report.reservation(voice.panel).is_some() => Sign::Reserved,
         Sign::Clear if report.has_open_all_clear() => Sign::Open,
         Sign::Mismatch | Sign::Problem if traced_key_matches(voice) => Sign::Reserved,
+        Sign::Reserved if names_outliers(voice) => Sign::Mismatch,
         sign => sign,
     }
 }
@@ -57,6 +58,13 @@ pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> Sign {
 fn is_suggested_resize(Voice { report, .. }: &Voice) -> bool {
     !report.is_as_given()
         && report.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested)
+}
+
+/// Whether the headline says that one of three or more topics differs, although the compared pair matches by chance.
+fn names_outliers(Voice { report, panel, .. }: &Voice) -> bool {
+    matches!(panel, Panel::Mapping | Panel::Alignment)
+        && panel::answer(report, *panel).id == VerdictKind::AlignedByLuck.id()
+        && report.outliers().next().is_some()
 }
 
 fn traced_key_matches(voice: &Voice) -> bool {

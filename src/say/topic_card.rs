@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 
 use serde::Serialize;
 
-use super::{Text, Voice, names};
+use super::{Text, Voice, names, pair};
 use crate::report::{
     dependency::is_decided,
     is_computed,
@@ -91,6 +91,7 @@ fn difference(voice: &Voice, check: CheckKind) -> Text {
     let [hash_a, hash_b] = [a, b].map(|topic| names::hash(&topic.client, &voice.words));
     match check {
         CheckKind::Count => voice.message_with("topics.card.count", &values![a = a.partitions, b = b.partitions]),
+        CheckKind::Key if pair::differ_in_salt(voice) => voice.message("topics.card.salt"),
         CheckKind::Key => voice.message("topics.card.key"),
         _ if hash_a == hash_b => voice.message("topics.card.partitioner"),
         _ => voice.message_with("topics.card.hash", &values![a = hash_a, b = hash_b]),

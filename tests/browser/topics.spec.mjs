@@ -129,3 +129,11 @@ test('the Redis panel hashes a typed key or command as it is', async ({ page }) 
   await (await menu(page, 'pattern-b')).locator('[data-field="redis.b"]').fill('notif:<key>');
   await expect(page.locator('.keylist b')).toHaveText(['5263', '11884']);
 });
+
+test('a card shows its salt, whether or not its topic is compared', async ({ page }) => {
+  const salts = 'a.salt=8&a.salted=hot&t3.salt=8&t3.salted=hot';
+  await open(page, `v1:origin=own&join=keyed&topics=3&a=12&b=12&t3=12&patterns=k-<1..900>&${salts}`, false);
+  await expect(page.getByRole('button', { name: /topic-3.*salt 8/ })).toBeVisible();
+  await expect(page.getByText('salt differs')).toBeVisible();
+  await expect(page.locator('.fix')).toContainText('Remove the salt');
+});

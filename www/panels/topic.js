@@ -1,6 +1,7 @@
 // The controls of one topic: its partition count, name and client, with assumed values marked.
 
 import { topicById } from '../base/counts.js';
+import { valueOf } from '../base/fields.js';
 import { decisive, isAssumed } from '../base/origin.js';
 import { Count } from './count.js';
 import { badge, el, patch, setAttribute, sign } from '../ui/dom.js';
@@ -14,7 +15,9 @@ import { topicSettings } from './topic-settings.js';
 /** The topic's settings that differ from the defaults, so that none is hidden. @param {string} id @param {Now} now */
 function otherSettings(id, { report, words }) {
   const { format } = topicById(report, id);
-  const { key = [], salt = 0, nullShare = 0 } = id === 'a' || id === 'b' ? report.settings[id] : {};
+  // The report has these only for the compared pair.
+  const [column, ...numbers] = ['key', 'salt', 'null'].map((name) => valueOf(report.link, `${id}.${name}`));
+  const [key, [salt, nullShare]] = [id === 'a' || id === 'b' ? report.settings[id].key : [column], numbers.map(Number)];
   return [
     format !== 'text' && words.text(`format.${format}`),
     report.settings.columns.length > 1 && key.join(' + '),

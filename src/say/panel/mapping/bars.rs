@@ -14,9 +14,10 @@ use crate::{
 };
 
 /// Whether the bars show traffic that differs from the number of keys.
-fn shows_traffic(voice: &Voice) -> bool {
-    let load = &voice.report.load;
-    voice.report.settings.measure() == Measure::Traffic && !load.a.is_unique && !load.has_only_patterns()
+pub(in crate::say) fn shows_traffic(voice: &Voice) -> bool {
+    let report = voice.report;
+    let are_equally_busy = report.load.a.is_unique || (report.load.has_only_patterns() && !report.has_weights());
+    report.settings.measure() == Measure::Traffic && !are_equally_busy
 }
 
 /// Whether the mismatched part of the bars is exactly the traffic that a join misses. With different key bytes, it would miss more.

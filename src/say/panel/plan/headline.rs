@@ -13,6 +13,7 @@ use crate::{
         kind::{PlanAction, PlanReason},
         panel::plan::{PlanAnswer, answer, is_tight, tried_count},
         plan::PlanReport,
+        reservation::Reservation,
     },
     say::{Sentence, Text, Voice, empty_key, headline},
 };
@@ -112,7 +113,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let plan = messages.plan;
     let recommends = plan.has_recommendation();
     let worsens = plan.current.is_some_and(|current| current.share < plan.recommended.share);
-    let leaves_idle = plan.recommended.consumers > plan.recommended.count;
+    let is_in_headline = matches!(voice.report.reservation(voice.panel), Some(Reservation::SpareConsumers(..)));
+    let leaves_idle = plan.recommended.consumers > plan.recommended.count && !is_in_headline;
     let limits = messages.caveat(&[
         (recommends && leaves_idle && plan.reason_kind() != PlanReason::ShareGroup, "plan.idle"),
         (recommends && worsens, "plan.worsens"),
