@@ -129,3 +129,10 @@ test('the only key is not described twice when it is pinned', () => {
   assert.deepEqual([report.keys.distinct, report.settings.pin], [1, 0]);
   assert.match(JSON.stringify(said.sentence.rest), /no hash tag/);
 });
+
+test('the hash-tag switch stays as it is when the keys get another reading', () => {
+  const page = typed('alice').do(REDIS).do(edit('tags', 'on')).type('ship:42').type('ship:42:crew');
+  assert.ok(page.report.redis.tagging.isOn);
+  assert.ok(page.do(edit('redis.keys', 'patterns')).report.settings.tags);
+  assert.ok(!page.do(edit('tags', 'off')).do(edit('redis.keys', 'literal')).report.redis.tagging.isOn);
+});

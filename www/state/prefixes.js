@@ -58,3 +58,17 @@ export function withGuessedReading(before, after, can) {
   const needsPrefixes = isOpen && next.source === 'typed' && is === 'bare' && valueOf(link, COMMAND) === '';
   return needsPrefixes ? withFields(next, [[READING, 'patterns'], ...PATTERNS]) : next;
 }
+
+/** The link field of the hash-tag switch, which depends on the reading. @param {Scenario} scenario */
+function switchField(scenario) {
+  const link = linkOf(scenario);
+  const reading = valueOf(link, READING) || (valueOf(link, 'origin') === 'own' ? 'literal' : 'patterns');
+  return reading === 'literal' ? 'redis.tags' : 'tags';
+}
+
+/** Keeps hash tags on when the keys get another reading. @param {Scenario} before @param {Scenario} after */
+export function withTagsKept(before, after) {
+  const [from, to] = [before, after].map(switchField);
+  const isOn = [before, after].every((scenario) => valueOf(linkOf(scenario), from) === 'on');
+  return from !== to && isOn ? withFields(without(after, [from]), [[to, 'on']]) : after;
+}

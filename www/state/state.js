@@ -2,7 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
-import { withGuessedReading } from './prefixes.js';
+import { withGuessedReading, withTagsKept } from './prefixes.js';
 import {
   EMPTY,
   PREFERENCES,
@@ -92,7 +92,8 @@ function change(state, change) {
   const isTab = valueOf(linkOf(next), 'panel') !== valueOf(linkOf(state.scenario), 'panel');
   const isKeys = next.data !== state.scenario.data || change.type === 'describe';
   const can = (isTab || isKeys) && change.type !== 'open' ? change.can : undefined;
-  const scenario = can?.keyList ? withGuessedReading(state.scenario, next, can) : next;
+  const read = can?.keyList ? withGuessedReading(state.scenario, next, can) : next;
+  const scenario = change.can?.keyList && change.type !== 'open' ? withTagsKept(state.scenario, read) : read;
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
   if (change.continues && state.step)
     return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);
