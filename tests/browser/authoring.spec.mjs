@@ -75,6 +75,17 @@ test('a step is not shared while its answer has no chart or rests on an unset va
   await expect(page.locator('canvas[data-chart="consumers"]')).toBeVisible();
 });
 
+test('the editor names the values that it would confirm, and shows a whole question', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await open(page, 'v1:origin=own&topics=1&rows=mango,55;kiwi,20;fig,15&panel=load&assumed=a', false);
+  const step = await capture(page);
+  await expect(step.getByText('have not confirmed')).toContainText('6 partitions');
+  await step.locator('input[data-field="a"]').fill('5');
+  await expect(step.getByText('have not confirmed')).toContainText('5 partitions');
+  const overflow = (field) => field.scrollWidth - field.clientWidth + field.scrollHeight - field.clientHeight;
+  expect(await step.getByRole('textbox', { name: 'Question', exact: true }).evaluate(overflow)).toBe(0);
+});
+
 test('a draft from 2e7c920 opens whole', async ({ page }) => {
   const step = { link: 'v1:a=12', lead: 'L', question: 'Q', figure: 'load.a.gini', guesses: ['0-9%'], take: 'T' };
   const draft = { title: 'Old', steps: [{ ...step, changes: ['rows=x'], texts: ['X'], bet: 1 }] };

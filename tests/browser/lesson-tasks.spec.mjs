@@ -63,6 +63,31 @@ test('values survive a reload, stay within their limits, and do not reach the ne
   await expect(page.locator('.score')).toContainText('0 of 7');
 });
 
+test('Back returns to the attempt and to the records that were sent', async ({ page }) => {
+  await page.goto(taskOf(3));
+  await enter('mango')(page);
+  await press('Next question')(page);
+  await expect(page).toHaveURL(/lesson.step=4/);
+  await press('Back')(page);
+  await expect(page.locator('.key-field input')).toHaveValue('mango');
+
+  await page.goto('/#v1:lesson=partitions&lesson.guess=0');
+  await expect(page.locator('.queues')).toBeVisible();
+  await enter('maple')(page);
+  await press('Back')(page);
+  await page.locator('[data-guess]').first().click();
+  await expect(page.locator('.queues')).toContainText('maple');
+});
+
+test('a presentation shows no guess that was made before it', async ({ page }) => {
+  await page.goto('/#v1:lesson=partitions&lesson.steps=7&lesson.step=7&lesson.guess=2');
+  await expect(page.locator('.outcome h2')).toBeVisible();
+  await page.goto('/#v1:lesson=partitions&lesson.steps=7&lesson.step=13&view=present');
+  await expect(page.locator('.lesson .end')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page).toHaveURL(/lesson.step=7&lesson.guess=0/);
+});
+
 test('on a slide the controls work, a click beside them stays, and the last slide has no Next', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(`${taskOf(12)}&view=present`);

@@ -27,9 +27,14 @@ export class FormField {
   /** @param {string} label @param {string} value @param {string} issue */
   update(label, value, issue) {
     setText(this.#label, label);
+    this.showIssue(issue);
+    if (!this.input.matches(':focus')) this.input.value = value;
+  }
+
+  /** @param {string} issue */
+  showIssue(issue) {
     setText(this.#issue, issue);
     this.#issue.hidden = issue === '';
     setAttribute(this.input, 'aria-invalid', issue ? 'true' : null);
-    if (!this.input.matches(':focus')) this.input.value = value;
   }
 }

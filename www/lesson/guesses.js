@@ -15,8 +15,12 @@ export class Guesses {
   #isStored;
   /** @type {Record<string, number>} */
   #byStep = {};
+  /** @type {Guesses | undefined} */
+  #presented;
   /** A puzzle's scenario by step, which is not stored. @type {Map<number, string>} */
   entered = new Map();
+  /** The same for the values of a task, and the records that were sent. @type {Map<number, string>} */
+  values = new Map();
 
   /** @param {string} lesson identifies it @param {boolean} isStored */
   constructor(lesson, isStored) {
@@ -28,6 +32,11 @@ export class Guesses {
     } catch {
       this.#isStored = false;
     }
+  }
+
+  /** A presentation has its own, so that a room sees none of the presenter's. @param {boolean} presents */
+  of(presents) {
+    return presents ? (this.#presented ??= new Guesses(`present:${this.lesson}`, this.#isStored)) : this;
   }
 
   /** 0 if there was none. @param {number | string} step */
@@ -42,6 +51,7 @@ export class Guesses {
 
   clear() {
     this.entered.clear();
+    this.values.clear();
     this.#store({});
   }
 

@@ -23,7 +23,7 @@ import { Guesses, SHOWN, SOLVED, taskOf } from './guesses.js';
 import { Handout } from './handout.js';
 import { backward, forward, lastPage } from './moves.js';
 import { recap, refusal } from './pages.js';
-import { ASKING, START, guessed, linkOf, placeIn } from './place.js';
+import { ASKING, START, guessIn, guessed, linkOf, placeIn } from './place.js';
 import { isSolved } from './puzzle.js';
 import { outcome, question } from './question.js';
 import { MAX_SENT } from './queues.js';
@@ -69,7 +69,7 @@ export class Lesson {
   #place = placeIn('v1:');
   /** @type {import('./states.js').Evaluated | null} */
   #shown = null;
-  #guesses = new Guesses('', false);
+  #allGuesses = new Guesses('', false);
   /** The introductions that were shown. @type {Set<import('./course.js').Intro>} */
   #introduced = new Set();
   /** Whether the presenter has called up the join slide. */
@@ -135,6 +135,10 @@ export class Lesson {
     return this.#isWhole && this.#place.presents && (this.#asksToJoin || this.#place.page === 'start');
   }
 
+  get #guesses() {
+    return this.#allGuesses.of(this.#place.presents);
+  }
+
   get #attempt() {
     return this.#shown?.attempt;
   }
@@ -163,7 +167,7 @@ export class Lesson {
     if (turn !== this.#turn || asked !== store.asked()) return;
     this.#session.words = words;
     setWords(words);
-    if (place.lesson + place.own !== this.#guesses.lesson) this.#guesses = new Guesses(place.lesson + place.own, this.#isWhole);
+    if (place.lesson + place.own !== this.#allGuesses.lesson) this.#allGuesses = new Guesses(place.lesson + place.own, this.#isWhole);
     // A link to a step that is not selected opens the start.
     if (course && place.step < recapOf(course) && (place.page === 'start' || !course.route.includes(place.step))) Object.assign(place, START, { step: course.route[0] });
     this.#place = place;
@@ -210,6 +214,7 @@ export class Lesson {
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, current?.scenario ?? start, asked) });
     if (shown.value.value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
     if (guess) this.#guesses.set(place.step, guess);
+    if (place.values) this.#guesses.values.set(place.step, place.values);
     if (shown.intro && !this.#showsJoin) this.#introduced.add(step.intros[shown.intros.indexOf(shown.intro)]);
     const position = { isFirst: place.step === course.route[0], isLast: place.step === course.route.at(-1) };
     if (step.puzzle && isSolved(step.puzzle, reports[0], start, step.link)) this.#guesses.set(place.step, SOLVED);
@@ -232,17 +237,17 @@ export class Lesson {
     this.stage.showOutcome(outcome({ current: atFrame(current, this.stage.replay, engine), words: engine.words }));
   }
 
-  /** The answer of a step, with the guess that the student made there. @param {number} number from 1 @returns {Place} */
+  /** The answer of a step, with the guess that the student made there. @param {number} number from 1 @returns {Partial<Place>} */
   #answered(number) {
     const step = this.#course?.steps[number - 1];
-    return { ...this.#place, step: number, ...(step && !step.puzzle ? guessed(step, this.#guesses.get(number)) : ASKING) };
+    return { step: number, ...(step && !step.puzzle ? guessed(step, this.#guesses.get(number)) : ASKING) };
   }
 
   /** A step's answer, and how the student did. @param {number} number from 1 @param {import('./states.js').Engine & {course: Selection}} now @returns {import('./pages.js').Outcome} */
   #outcome(number, now) {
     const step = now.course.steps[number - 1];
     const isSolved = step.puzzle ? this.#guesses.get(number) === SOLVED : null;
-    return { ...evaluateStep(step, linkOf(this.#answered(number), 'v1:', ''), now), number, isSolved, hasSolvedTask: this.#guesses.get(taskOf(number)) === SOLVED };
+    return { ...evaluateStep(step, linkOf({ ...this.#place, ...this.#answered(number) }, 'v1:', ''), now), number, isSolved, hasSolvedTask: this.#guesses.get(taskOf(number)) === SOLVED };
   }
 
   /** Shows something other than a step. @param {HTMLElement} page */
@@ -307,6 +312,7 @@ export class Lesson {
     const step = to.lesson ? undefined : this.#course?.steps[place.step - 1];
     this.#movesFocus = movesFocus;
     if (!step || !this.engine) return this.#change(place, 'v1:');
+    if (guessIn(step, place) !== null && place.page !== 'solution') place.values ||= this.#guesses.values.get(place.step) ?? '';
     const shown = place.step === this.#place.step ? this.#shown : null;
     const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
     const { current, start } = evaluateStep(step, linkOf(place, scenario, ''), this.engine);
@@ -348,7 +354,7 @@ export class Lesson {
     const move = this.step && this.#shown && backward(this.step, this.#shown, introduces(course, number));
     const previous = stepBeside(course, number, -1);
     if (move) this.go(move);
-    else if (previous > 0) this.go({ ...this.#answered(previous), ...lastPage(course.steps[previous - 1], this.#outcome(previous, { ...engine, course })) });
+    else if (previous > 0) this.go({ ...this.#answered(previous), ...lastPage(course.steps[previous - 1], this.#outcome(previous, { ...engine, course }), this.#guesses.values.has(previous)) });
     else if (presents) this.#restart();
   }
 

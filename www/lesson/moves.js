@@ -28,5 +28,9 @@ export function backward(step, { intro, intros, current, path, answer, guess }, 
   return previous ? { page: previous.page } : null;
 }
 
-/** The last page of a step, from which the main button leaves it. @param {Step} step @param {Evaluated} shown @returns {Move} */
-export const lastPage = (step, { path }) => (step.puzzle ? null : toState(path.at(-1)));
+/**
+ * The last page of a step, which is the student's attempt at its task if there was one.
+ * @param {Step} step @param {Evaluated} shown @param {boolean} hasAttempt @returns {Move}
+ */
+export const lastPage = (step, { path }, hasAttempt) =>
+  step.puzzle ? null : toState(path.at(hasAttempt && path.at(-1)?.page === 'solution' ? -2 : -1));

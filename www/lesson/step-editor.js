@@ -39,7 +39,7 @@ export class StepEditor {
   #value = new FormField(el('select'), (path) => this.#chooseValue(path));
   #proof = new FormField(el('select'), (change) => this.#chooseProof(Number(change)));
   #fixChart = new FormField(el('select'), (change) => this.#chooseFixChart(Number(change)));
-  #task = new FormField(el('input', { type: 'text' }), (text, isFinal) => {
+  #task = new FormField(el('textarea'), (text, isFinal) => {
     this.#setFix({ task: text.trim() || undefined });
     this.#onEdit(isFinal);
   });
@@ -65,7 +65,10 @@ export class StepEditor {
     this.#tools = tools;
     this.#onEdit = onEdit;
     const fields = (this.#fields = Object.fromEntries([
-      ...TEXTS.map((name) => [name, this.#field(name, el('input', { type: 'text' }))]),
+      ...TEXTS.map((name) => [
+        name,
+        this.#field(name, name === 'link' ? el('input', { type: 'text' }) : el('textarea')),
+      ]),
       ...LISTS.map((name) => [name, this.#field(name, exactField('textarea', { rows: 3 }))]),
       ...EXPLANATIONS.map((name) => [name, this.#explanationField(name)]),
     ]));
@@ -176,6 +179,7 @@ export class StepEditor {
     const [step, tools, report] = [this.#step, this.#tools(), this.#chart.report];
     const fields = report ? changedFields(tools.evaluate(step.link).link, report.link) : [];
     const say = (/** @type {string} */ id) => tools.words.text(`lesson.make.${id}`);
+    if (report && !this.#accept.hidden) this.#value.showIssue(this.#issueOf(this.#work(), report));
     if (!report || fields.length === 0)
       return this.#pending.replaceChildren(el('p', { class: 'explanation' }, say('record')));
     const valueOf = (/** @type {string} */ field) => settingOf(field, { ...tools, report }, tools.choices).value;
@@ -210,14 +214,17 @@ export class StepEditor {
     this.#value.input.focus({ preventScroll: true });
   }
 
-  /** Why the step cannot be shared; empty if it can. @param {import('./states.js').Evaluated & {step: import('./course.js').Step}} evaluated */
-  #issueOf({ step, value, concealed, reports, unset }) {
+  /**
+   * Why the step cannot be shared; empty if it can.
+   * @param {import('./states.js').Evaluated & {step: import('./course.js').Step}} evaluated @param {Report} [shown] has the values to confirm
+   */
+  #issueOf({ step, value, concealed, reports, unset }, shown = reports[0]) {
     const tools = this.#tools();
     const { words, choices, describe } = tools;
     const hasResult = value.value !== undefined && value.of !== 0 && describe(concealed).hasChart;
     if (step.panels.length > 0 && valueAt(step.figure) && !hasResult) return words.text('lesson.make.noChart');
     if (value.value === undefined) return words.text('lesson.bad.no-figure', { given: step.figure });
-    const settings = unsetText(unset, { ...tools, report: reports[0] }, choices);
+    const settings = unsetText(unset, { ...tools, report: shown }, choices);
     return settings && words.text('lesson.make.unset', { settings });
   }
 
@@ -261,7 +268,8 @@ export class StepEditor {
     const [step, chart, { words, theme, evaluate }] = [this.#step, this.#chart, this.#tools()];
     const say = (/** @type {string} */ id, values = {}) => words.text(`lesson.make.${id}`, values);
     const evaluated = this.#work();
-    const [{ start, unset, choices, value }, issue] = [evaluated, this.#issueOf(evaluated)];
+    const { start, unset, choices, value } = evaluated;
+    const issue = this.#issueOf(evaluated, (this.#given === start && chart.report) || undefined);
     const answer = choices.find(({ edit, isCorrect }) => edit && isCorrect)?.text ?? told(value, words);
     const report = evaluate(start);
     setAttribute(chart, 'lang', words.lang);
