@@ -23,7 +23,16 @@ pub(crate) fn undeclared_key(words: &[Vec<u8>]) -> Option<Vec<u8>> {
 /// The keys of a script's calls. A key built from a variable is skipped.
 pub(crate) fn accessed_keys(words: &[Vec<u8>]) -> Vec<Vec<u8>> {
     let operands = Eval::of(words).map(|eval| eval.operands()).unwrap_or_default();
-    operands.into_iter().filter(|one| one.is_key && one.value != UNKNOWN).map(|one| one.value).collect()
+    operands.into_iter().filter(Operand::is_known_key).map(|one| one.value).collect()
+}
+
+/// Whether one of a script's calls has keys in several slots, which a cluster rejects on any master.
+#[cfg(feature = "say")]
+pub(crate) fn has_cross_slot_call(words: &[Vec<u8>]) -> bool {
+    Eval::of(words).map(|eval| eval.calls()).unwrap_or_default().iter().any(|call| {
+        let mut slots = call.iter().filter(|one| one.is_known_key()).map(|one| slot(&one.value));
+        slots.next().is_some_and(|first| slots.any(|other| other != first))
+    })
 }
 
 /// Whether the script concatenates or formats strings, which may become keys.
@@ -132,6 +141,12 @@ struct Operand<'a> {
     is_value: bool,
 }
 
+impl Operand<'_> {
+    fn is_known_key(&self) -> bool {
+        self.is_key && self.value != UNKNOWN
+    }
+}
+
 impl<'a> Eval<'a> {
     fn of(words: &'a [Vec<u8>]) -> Option<Self> {
         let [name, script, count, rest @ ..] = words else { return None };
@@ -140,9 +155,13 @@ impl<'a> Eval<'a> {
         name.to_ascii_lowercase().starts_with(b"eval").then_some(Self { script, keys, arguments })
     }
 
-    /// The arguments of all calls of known commands.
     fn operands(&self) -> Vec<Operand<'a>> {
-        let mut operands = Vec::new();
+        self.calls().into_iter().flatten().collect()
+    }
+
+    /// The arguments of each call of a known command.
+    fn calls(&self) -> Vec<Vec<Operand<'a>>> {
+        let mut calls = Vec::new();
         for call in self.script.split("redis.").skip(1) {
             let Some(list) = call.strip_prefix('p').unwrap_or(call).strip_prefix("call(") else { continue };
             let expressions = split(list, ",");
@@ -153,17 +172,13 @@ impl<'a> Eval<'a> {
             let has_fixed_roles = !positions.is_empty()
                 && !matches!(command.keys, Keys::Counted(..))
                 && !command.name.starts_with("sort");
-            for ((at, expression), value) in (0..).zip(expressions).zip(sent) {
+            let operands = (0..).zip(expressions).zip(sent).map(|((at, expression), value)| {
                 let is_key = positions.contains(&at);
-                operands.push(Operand {
-                    expression: expression.trim(),
-                    value,
-                    is_key,
-                    is_value: has_fixed_roles && !is_key,
-                });
-            }
+                Operand { expression: expression.trim(), value, is_key, is_value: has_fixed_roles && !is_key }
+            });
+            calls.push(operands.collect());
         }
-        operands
+        calls
     }
 }
 

@@ -281,6 +281,13 @@ impl CommandReport {
         self.rows.iter().find(|row| row.undeclared.is_some())
     }
 
+    /// Whether a row is a script that passes keys of several slots to one command.
+    #[cfg(feature = "say")]
+    pub(crate) fn has_cross_slot_call(&self, row: &CommandRow) -> bool {
+        let line = lookup::commands(self.text.as_bytes()).into_iter().find(|line| line.number == row.line);
+        line.and_then(|line| line.words).is_some_and(|words| crate::redis::script::has_cross_slot_call(&words))
+    }
+
     /// The first command that does not run.
     pub(crate) fn first_rejected(&self) -> Option<&CommandRow> {
         self.rows.iter().find(|row| !row.is_accepted())

@@ -192,20 +192,21 @@ const fn client_outcome_message(outcome: ClientOutcome) -> Option<&'static str> 
     }
 }
 
-fn summary_messages(row: &CommandRow) -> Option<(&'static str, Option<&'static str>)> {
-    let &(_, summary, caveat) = SUMMARIES.iter().find(|(reply, ..)| *reply == reply_message(row))?;
+fn summary_messages(voice: &Voice, row: &CommandRow) -> Option<(&'static str, Option<&'static str>)> {
+    let message = reply_message(voice, row);
+    let &(_, summary, caveat) = SUMMARIES.iter().find(|(reply, ..)| *reply == message)?;
     row.available_on.is_empty().then_some((summary, caveat))
 }
 
 /// The reason for a reply, in one sentence.
 pub(super) fn summarize_reply(voice: &Voice, row: &CommandRow) -> Text {
-    summary_messages(row)
+    summary_messages(voice, row)
         .map_or_else(|| explain_reply(voice, row), |(id, _)| voice.message_with(id, &reply_values(row)))
 }
 
 /// What [`summarize_reply`] omits.
 pub(super) fn reply_caveat(voice: &Voice, row: &CommandRow) -> Option<Text> {
-    summary_messages(row)?.1.map(|id| voice.message(id))
+    summary_messages(voice, row)?.1.map(|id| voice.message(id))
 }
 
 /// Why the server replies to a command as it does.
@@ -223,7 +224,7 @@ fn explain_reply(voice: &Voice, row: &CommandRow) -> Text {
     if needs_other_server && !voice.words.is_machine_readable() {
         return servers_with_command(voice, row);
     }
-    voice.message_with(reply_message(row), &reply_values(row))
+    voice.message_with(reply_message(voice, row), &reply_values(row))
 }
 
 /// "{server} does not have this command, which is available in {servers}."
@@ -265,13 +266,15 @@ pub(super) fn reply_values(row: &CommandRow) -> Vec<(&'static str, Value)> {
 }
 
 /// The id of the message that explains a reply.
-fn reply_message(row: &CommandRow) -> &'static str {
+fn reply_message(voice: &Voice, row: &CommandRow) -> &'static str {
     // The server checks only a script's declared keys, so it accepts one that accesses a key in another slot.
     if row.is_accepted()
         && let Some(undeclared_key) = &row.undeclared
     {
         let is_on_receiving_master = row.asked.is_some() && undeclared_key.master == row.asked;
-        return if is_on_receiving_master {
+        return if voice.report.redis.command.has_cross_slot_call(row) {
+            "reply.undeclared.crossSlot"
+        } else if is_on_receiving_master {
             // The script works only until that slot moves to another master.
             "reply.undeclared.same"
         } else {
