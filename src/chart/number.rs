@@ -49,6 +49,11 @@ pub fn keys(keys: u32, labels: &Labels) -> String {
     fill(if keys == 1 { labels.keys_one() } else { labels.keys_many() }, &count(keys, labels))
 }
 
+/// `1 more partition`, `12 more partitions`.
+pub fn more_partitions(number: u32, labels: &Labels) -> String {
+    fill(if number == 1 { labels.one_more_partition() } else { labels.more_partitions() }, &count(number, labels))
+}
+
 /// `3 keys`, and `×3` for less room. A bare number would read as a key or a partition.
 pub fn key_counts(number: u32, labels: &Labels) -> [String; 2] {
     [keys(number, labels), ["×", &count(number, labels)].concat()]

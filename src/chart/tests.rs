@@ -216,6 +216,22 @@ fn any_five_typed_keys_are_named_among_those_of_the_example() {
 }
 
 #[test]
+fn the_name_of_a_key_that_misses_avoids_the_line_of_one_that_matches() {
+    let rows = "bike-104;bike-221;Zürich HB;o'neil@velo.ch;R%26D-7;00417;cargo_9;0x1F;ann@velo.ch;bob@velo.ch";
+    let mut case = Case::new(&format!("a=4&b=10&rows={rows};%7B%22id%22:42%7D;SKU 12%22"), None);
+    case.report.typed = (0..12).rev().collect();
+    let marks = case.plain(Drawing::Full(Chart::Mapping), [324.0, 350.0]);
+    let y_of = |is_wanted: fn(&str) -> bool| {
+        marks.iter().find_map(|mark| match mark {
+            Mark::Text { text, position, .. } if is_wanted(text) => Some(position.1),
+            _ => None,
+        })
+    };
+    let distance = y_of(|text| text.contains(":42}")).zip(y_of(|text| text == "1")).map(|(name, lane)| name - lane);
+    assert!(distance.is_some_and(|distance| distance.abs() > 9.0), "{distance:?} {:?}", texts(&marks));
+}
+
+#[test]
 fn the_newest_typed_key_is_named_at_both_rails() {
     for seed in 0..288 {
         let origin = if seed < 144 { "" } else { "origin=own&" };

@@ -314,7 +314,7 @@ pub(super) fn row_for_null_key(scenario: &Scenario, index: usize) -> KeyRow {
 #[cfg(feature = "say")]
 impl super::Report {
     /// The labels of the listed keys in both topics, which a shortened key must differ from.
-    #[cfg(feature = "chart")]
+    #[cfg(any(feature = "chart", feature = "say"))]
     pub(crate) fn listed_keys(&self) -> impl Iterator<Item = &str> {
         self.keys.rows.iter().flat_map(|row| [&row.key, &row.key_b]).filter_map(Option::as_deref)
     }

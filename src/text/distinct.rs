@@ -26,11 +26,14 @@ pub(crate) fn shorten<'a>(name: &str, others: impl IntoIterator<Item = &'a str>,
         return name.into();
     }
     let lookalikes = Lookalikes::new(name, others);
-    lookalikes.with_one_ellipsis(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
+    lookalikes.with_one_ellipsis(max_columns, 0).unwrap_or_else(|| {
+        let middle = lookalikes.differing_middle(max_columns);
+        let mut labels = [middle.clone()].into_iter().chain(lookalikes.middles_with_end(max_columns));
+        labels.find(|label| !lookalikes.overlaps.iter().any(|other| could_be(label, other.name))).unwrap_or(middle)
+    })
 }
 
 /// Whether a label could stand for a name, with any text in place of each `…`.
-#[cfg(feature = "say")]
 pub(crate) fn could_be(label: &str, name: &str) -> bool {
     let Some((head, rest)) = label.split_once('…') else { return label == name };
     let (middle, tail) = rest.rsplit_once('…').unwrap_or(("", rest));
@@ -41,25 +44,25 @@ pub(crate) fn could_be(label: &str, name: &str) -> bool {
 /// The byte offsets between which an ellipsis replaces a name's text.
 type Gap = (usize, usize);
 
-/// The numbers of bytes that another name shares with this one, at its start and at its end.
-struct Overlap {
+/// Another name, and the numbers of bytes that it shares with this one at its start and at its end.
+struct Overlap<'a> {
+    name: &'a str,
     prefix: usize,
     suffix: usize,
-    len: usize,
 }
 
 /// A name, and what it shares with each of the others.
 struct Lookalikes<'a> {
     name: &'a str,
-    overlaps: Vec<Overlap>,
+    overlaps: Vec<Overlap<'a>>,
 }
 
 impl<'a> Lookalikes<'a> {
-    fn new<'b>(name: &'a str, others: impl IntoIterator<Item = &'b str>) -> Self {
-        let overlap = |other: &str| Overlap {
+    fn new<'b: 'a>(name: &'a str, others: impl IntoIterator<Item = &'b str>) -> Self {
+        let overlap = |other: &'b str| Overlap {
+            name: other,
             prefix: name.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count(),
             suffix: name.bytes().rev().zip(other.bytes().rev()).take_while(|(a, b)| a == b).count(),
-            len: other.len(),
         };
         Self { name, overlaps: others.into_iter().filter(|other| *other != name).map(overlap).collect() }
     }
@@ -107,7 +110,24 @@ impl<'a> Lookalikes<'a> {
     /// Whether no other name has the same text around the gap.
     fn is_distinct(&self, (start, end): Gap) -> bool {
         let tail = self.name.len() - end;
-        !self.overlaps.iter().any(|other| other.prefix >= start && other.suffix >= tail && other.len >= start + tail)
+        !self
+            .overlaps
+            .iter()
+            .any(|other| other.prefix >= start && other.suffix >= tail && other.name.len() >= start + tail)
+    }
+
+    /// For each place where another name starts to differ, the text around it and the name's end.
+    fn middles_with_end(&self, max_columns: usize) -> impl Iterator<Item = String> {
+        let (name, room) = (self.name, max_columns.saturating_sub(2));
+        let end = tail_start(name, room / 2);
+        let differs = |(at, character): &(usize, char)| {
+            self.overlaps.iter().any(|other| (*at..at + character.len_utf8()).contains(&other.prefix))
+        };
+        name[..end].char_indices().filter(differs).filter_map(move |(at, _)| {
+            let start = tail_start(&name[..at], room / 4);
+            let middle = &name[start..][..head_end(&name[start..], room - room / 2)];
+            (start > 0 && start + middle.len() < end).then(|| format!("…{middle}…{}", &name[end..]))
+        })
     }
 
     /// The text up to and after the place where the most similar name differs, between two ellipses.
@@ -153,6 +173,14 @@ mod tests {
 
     fn labels(names: &[&str], max_columns: usize) -> Vec<String> {
         names.iter().map(|name| label(name, names.iter().copied(), max_columns).unwrap_or_default()).collect()
+    }
+
+    #[test]
+    fn a_name_that_differs_in_two_places_keeps_both() {
+        let name =
+            |place, phase| alloc::format!("meter-reading/substation-hamburg-{place}/transformer-T14/phase-{phase}");
+        let names = [name("nord", 'A'), name("nord", 'B'), name("sued", 'A'), name("sued", 'B')];
+        assert_eq!(shorten(&names[2], names.iter().map(|name| &**name), 24), "…burg-sued/t…T14/phase-A");
     }
 
     #[test]

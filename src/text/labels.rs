@@ -202,6 +202,8 @@ labels! {
     /// Marks the reader's key: `yours`.
     yours = "yours",
     ;
+    shown = "shown",
+    one_more_partition = "oneMorePartition",
     shared_rows = "sharedRows",
     all_keys = "allKeys",
     all_traffic = "allTraffic",

@@ -104,7 +104,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     if omitted > 0 {
         let (rect, labels) = (box_rect(shown.len()), &pen.look.labels);
         let [long, short] =
-            [labels.more_partitions(), labels.more()].map(|text| fill(text, &number::count(omitted, labels)));
+            [number::more_partitions(omitted, labels), fill(labels.more(), &number::count(omitted, labels))];
         let text = if !pen.is_small && Font::LABEL.text_width(&long) <= rect.width - GAP { long } else { short };
         pen.text_left((rect.x + GAP, rect.y + sizes.min_box_height / 2.0), Font::LABEL, pen.theme.ink3, &text);
     }

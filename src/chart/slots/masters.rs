@@ -22,6 +22,7 @@ const PADDING: f64 = 6.0;
 /// Equal columns all have their slots, or none has.
 const LONGEST_RANGE: &str = "10923–16383";
 const MIN_WIDTH_FOR_GAP: f64 = 12.0;
+const NUMBER_GAP: f64 = 4.0;
 
 pub(super) fn name(pen: &Pen, span: &Span) -> String {
     fill(pen.look.labels.master(), &span.master.master.to_string())
@@ -41,11 +42,14 @@ pub(super) fn draw(pen: &mut Pen, layout: &Layout, report: &Report, states: &Sta
         if pen.look.forced.is_some() {
             pen.outline(column, 1.0, theme.line);
         }
-        draw_name(pen, span, name_y, is_compact);
         if layout.bars_height.is_none() && span.is_widest {
             let bar = Rect { y: layout.rows_top - SHARE_BAR_HEIGHT - 1.0, height: SHARE_BAR_HEIGHT, ..column };
             draw_share(pen, span, bar, name_y + LINE_HEIGHT, is_compact, report);
         }
+    }
+    let mut names_end = layout.axis.left - PADDING;
+    for span in &spans {
+        draw_name(pen, span, name_y, is_compact, &mut names_end);
     }
     if let Some(height) = layout.bars_height {
         load::draw(pen, &layout.axis, height, report);
@@ -67,11 +71,19 @@ pub(super) fn draw(pen: &mut Pen, layout: &Layout, report: &Report, states: &Sta
     }
 }
 
-/// The master's name or number, and its slots if they fit too.
-fn draw_name(pen: &mut Pen, span: &Span, y: f64, is_compact: bool) {
+/// The master's name or number, and its slots if they fit too. A narrow column has its number if that clears the last, at `names_end`.
+fn draw_name(pen: &mut Pen, span: &Span, y: f64, is_compact: bool, names_end: &mut f64) {
     let names = [name(pen, span), span.master.master.to_string()];
     let fits = |name: &&String| Font::STRONG.words_width(name) + 1.5 * PADDING <= span.width;
-    let Some(name) = names.iter().skip(is_compact.into()).find(fits) else { return };
+    let Some(name) = names.iter().skip(is_compact.into()).find(fits) else {
+        let (center, width) = (span.x + span.width / 2.0 - 1.0, Font::STRONG.words_width(&names[1]));
+        if span.is_widest && width <= span.width + PADDING && center - width / 2.0 >= *names_end + NUMBER_GAP {
+            pen.text_centered((center, y), Font::STRONG, pen.theme.ink, &names[1]);
+            *names_end = center + width / 2.0;
+        }
+        return;
+    };
+    *names_end = span.x + PADDING + Font::STRONG.words_width(name);
     pen.text_left((span.x + PADDING, y), Font::STRONG, pen.theme.ink, name);
     let range = number::range(span.slots[0].into(), span.slots[1].into());
     if Font::STRONG.words_width(name) + Font::LABEL.text_width(LONGEST_RANGE) + 3.0 * PADDING <= span.width {

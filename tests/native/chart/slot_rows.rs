@@ -254,3 +254,13 @@ fn the_keys_of_a_command_are_the_first_rows_of_a_large_list() {
         assert!(rows[0].0.ends_with(expected[0]) && rows[1].0.ends_with(expected[1]), "{rows:?}");
     }
 }
+
+#[test]
+fn narrow_columns_keep_the_numbers_of_their_masters() {
+    let keys = ["storefront:production:customer:88213947:cart", "storefront:production:customer:88213947:name"];
+    let look = Told("height=240").look(Chart::Slots, 358.0);
+    let texts = texts(Chart::Slots, &evaluate(&keys, "masters=9"), &look);
+    let (_, heading) = texts.iter().find(|(text, _)| text == "master").expect("the heading");
+    let numbers = texts.iter().filter(|(_, area)| (area[1] - heading[1]).abs() < 2.0 && area[0] > heading[2]);
+    assert_eq!(numbers.map(|(text, _)| &**text).filter(|text| *text != "slot").collect::<String>(), "012345678");
+}

@@ -132,7 +132,7 @@ fn sum_label(pen: &Pen, bars: &Bars, others: &[(u32, Amount)]) -> Option<Label> 
         sum += amount;
     }
     let amount = amount_label(pen, bars.report, sum);
-    let partitions = fill(labels.more_partitions(), &number::count(others.len() as u32, labels));
+    let partitions = number::more_partitions(others.len() as u32, labels);
     let long = format!("{partitions}: {amount}");
     let text = if Font::LABEL.words_fit(&long, label_room(bars)) { long } else { fill(labels.more(), &amount) };
     (!others.is_empty()).then_some(Label { y: bars.lanes.height(), text, font: Font::LABEL, color: pen.theme.ink2 })

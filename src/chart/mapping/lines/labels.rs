@@ -5,9 +5,9 @@ use alloc::vec::Vec;
 use super::layout::Line;
 use crate::{
     chart::{
-        geometry::{Rect, curve},
+        geometry::{Point, Rect, curve},
         mapping::lanes::Lanes,
-        marked::{MarkedKey, PILL_HEIGHT, Role},
+        marked::{MarkedKey, PILL_HEIGHT, Pill, Role},
         pen::Pen,
         placement::{Space, capacity, keep_inside, spread},
         scene::to_units,
@@ -97,13 +97,50 @@ pub(super) fn name_notable_keys(
     key_lines: &[Line],
     ids: &[u32],
 ) {
-    let [left, right] = Side::BOTH.map(|side| lanes.rail_x(side) + side.inward() * PILL_GAP);
-    let mut space = Space::new(Rect::new(left, 0.0, right - left, lanes.height()));
     // The pill of a draft would cover half of a name in its lane.
     let draft = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
     let draft_y = draft.and_then(|draft| draft.key.a).map(|lane| lanes.center_y(lane));
     let reach = f64::midpoint(lanes.lane_height.max(PILL_HEIGHT), PILL_HEIGHT);
-    let is_clear = |place: &Rect| draft_y.is_none_or(|y| (place.center_y() - y).abs() >= reach);
+    let place = |style| place_pills(lanes, report, key_lines, ids, style);
+    let complete = [PillStyle::WithRoute, PillStyle::OffMatches]
+        .into_iter()
+        .map(place)
+        .find(|(_, are_all_placed)| *are_all_placed);
+    let (pills, _) = complete.unwrap_or_else(|| place(PillStyle::Anywhere));
+    for PlacedPill { pill, center, is_at_rail } in pills {
+        if is_at_rail || draft_y.is_none_or(|y| (center.1 - y).abs() >= reach) {
+            pill.draw(pen, center);
+        }
+    }
+}
+
+/// From the clearest to the one that needs the least room.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PillStyle {
+    /// Like `OffMatches`, with the key's partitions after its name.
+    WithRoute,
+    /// Avoids the level lines of other keys, on which the key would seem to match.
+    OffMatches,
+    Anywhere,
+}
+
+struct PlacedPill {
+    pill: Pill,
+    center: Point,
+    is_at_rail: bool,
+}
+
+/// The pills, and whether all have a place.
+fn place_pills(
+    lanes: &Lanes,
+    report: &Report,
+    key_lines: &[Line],
+    ids: &[u32],
+    style: PillStyle,
+) -> (Vec<PlacedPill>, bool) {
+    let [left, right] = Side::BOTH.map(|side| lanes.rail_x(side) + side.inward() * PILL_GAP);
+    let mut space = Space::new(Rect::new(left, 0.0, right - left, lanes.height()));
+    let (mut pills, mut are_all_placed) = (Vec::new(), true);
     for line in ids.iter().filter_map(|id| key_lines.iter().find(|line| line.key.id == *id)) {
         let marked = MarkedKey { report, key: line.key, role: Role::Typed };
         let pill = |side| marked.pill(side, right - left);
@@ -115,14 +152,14 @@ pub(super) fn name_notable_keys(
                 let x = side.select(left, right) + side.inward() * pill.width() / 2.0;
                 let y = line.y[side].min(lanes.height() - PILL_HEIGHT / 2.0).max(PILL_HEIGHT / 2.0);
                 space.reserve(Rect::centered((x, y), pill.width() - 1.0, PILL_HEIGHT));
-                pill.draw(pen, (x, y));
+                pills.push(PlacedPill { pill, center: (x, y), is_at_rail: true });
             }
             continue;
         }
         if Side::BOTH.into_iter().any(|side| line.label(side).is_some()) {
             continue;
         }
-        let pill = marked.pill_with_route(right - left);
+        let pill = if style == PillStyle::WithRoute { marked.pill_with_route(right - left) } else { pill(Side::A) };
         let [from, to] = line.ends(lanes);
         let points = curve(from, to);
         // A crowded line has further pills above and below it, unless they would seem to be in another partition's row.
@@ -135,8 +172,15 @@ pub(super) fn name_notable_keys(
                 (keep_inside(x, pill.width(), left..=right), keep_inside(y, PILL_HEIGHT, 0.0..=lanes.height()));
             Rect::centered(center, pill.width().min(right - left), PILL_HEIGHT)
         };
-        if let Some(place) = space.claim(centers.map(place)).filter(is_clear) {
-            pill.draw(pen, place.center());
-        }
+        let matches = key_lines
+            .iter()
+            .filter(|other| style != PillStyle::Anywhere && other.key.id != line.key.id && other.is_match());
+        let covers_match =
+            |place: &Rect| matches.clone().any(|other| (place.y..place.bottom()).contains(&other.y[Side::A]));
+        let (covering, free): (Vec<_>, Vec<_>) = centers.map(place).partition(covers_match);
+        let place = space.claim(free.into_iter().chain(covering));
+        are_all_placed &= place.is_some() && pill.width() <= right - left;
+        pills.extend(place.map(|place| PlacedPill { pill, center: place.center(), is_at_rail: false }));
     }
+    (pills, are_all_placed)
 }
