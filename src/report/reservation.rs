@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     judge::balance::{HOT, is_somewhat_uneven},
+    observed::diagnose::FindingPanel,
     partitioner::{Rule, catalog::resolve},
     scenario::{Panel, Setting, TopicId, replay::Store},
     tone::Tone,
@@ -44,6 +45,8 @@ pub(crate) enum Reservation {
     NullKeys,
     /// Keys match, but their topics are not co-partitioned.
     ByChance,
+    /// Cluster output shows a problem of the load or the consumers, but the plan is modelled from the keys alone.
+    ObservedProblem,
     /// The recommended partition count rests on an assumed number of consumers.
     AssumedGroup,
     /// The recommended partition count leaves this many consumers without a partition of the topic.
@@ -90,6 +93,9 @@ impl Report {
                 if panel == self.panel() && self.has_all_clear() =>
             {
                 self.about_join()
+            }
+            Panel::Plan | Panel::Lag if is_clear && self.has_observed_problem() => {
+                skipped.or(Some(Reservation::ObservedProblem))
             }
             Panel::Plan => skipped
                 .or_else(|| self.about_plan())
@@ -203,6 +209,13 @@ impl Report {
         let fair_share = allowed(busiest.partitions) / f64::from(group.partitions);
         is_somewhat_uneven(busiest.share? / fair_share, weight(load.total) * fair_share, load.traits.dispersion)
             .then_some(Reservation::UnevenConsumers)
+    }
+
+    fn has_observed_problem(&self) -> bool {
+        let mut findings = self.observed.iter().flat_map(|diagnosis| &diagnosis.findings);
+        findings.any(|finding| {
+            finding.tone() == Tone::Problem && matches!(finding.panel(), FindingPanel::Load | FindingPanel::Consumers)
+        })
     }
 
     fn about_spare_consumers(&self) -> Option<Reservation> {

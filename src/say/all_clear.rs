@@ -82,16 +82,15 @@ fn with_other_client(voice: &Voice) -> Option<Text> {
     let topic = [TopicId::B, TopicId::A].into_iter().find(|topic| report.pending.contains(&Setting::Client(*topic)))?;
     let (client, matching) = pairs.alternative(topic, &report.settings)?;
     let id = match matching {
+        _ if pairs.keys < report.alignment.compared_keys() => "decides.otherClient.first",
         0 => "decides.otherClient.none",
-        // The comparison has only the first keys.
-        _ if pairs.keys < report.alignment.compared_keys() => "decides.otherClient.share",
         _ => "decides.otherClient",
     };
     let values = values![
         client = names::title(client, &voice.words),
         topic = voice.topic_name(report.settings.topic(topic)),
         n = matching,
-        share = voice.percent(f64::from(matching) / f64::from(pairs.keys)),
+        m = pairs.keys,
     ];
     let button = voice.is_in_page.then(|| Piece::Set {
         set: Vec::from([[Setting::Client(topic).id().into(), client.into()]]),

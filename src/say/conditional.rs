@@ -4,7 +4,11 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{Piece, Sentence, Text, Voice, all_clear, assumed, headline, names, panel::yields_to_records, reservation};
+use super::{
+    Piece, Sentence, Text, Voice, all_clear, assumed, headline, names,
+    panel::{consumers::headline::names_outliers, yields_to_records},
+    reservation,
+};
 use crate::{
     report::{
         Answer,
@@ -44,9 +48,11 @@ pub(super) fn conditions(voice: &Voice) -> Vec<Dependency> {
     let states_partitions =
         matches!(panel::answering(report, voice.panel), Panel::Mapping | Panel::Alignment | Panel::Trace)
             && !report.has_no_records();
+    let ignores_group = voice.panel == Panel::Consumers && names_outliers(report);
     let mut conditions = assumed::dependencies(voice);
     conditions.retain(|&Dependency { setting, need }| {
         report.is_unset(setting)
+            && !(ignores_group && setting == Setting::Consumers)
             && (need >= Need::Verdict || (states_partitions && matches!(setting, Setting::Client(_))))
     });
     conditions

@@ -23,7 +23,7 @@ use crate::{
 mod alignment;
 mod change;
 pub(super) mod cluster_output;
-mod consumers;
+pub(super) mod consumers;
 pub(super) mod lag;
 pub(super) mod load;
 pub(super) mod mapping;

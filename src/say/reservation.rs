@@ -23,6 +23,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         | Reservation::UncheckedTopic(_)
         | Reservation::UncountedRecords
         | Reservation::MissingAssignor
+        | Reservation::ObservedProblem
         | Reservation::OtherHotKeys => "reserved.partly",
         Reservation::NullKeys => "reserved.nulls",
         Reservation::SaltedJoin => "reserved.salted",
@@ -95,6 +96,10 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             (voice.message("reserved.salted.lead"), voice.message(rest))
         }
         Reservation::SplitElsewhere => (voice.message("reserved.split.lead"), voice.message("reserved.split.rest")),
+        Reservation::ObservedProblem => (
+            voice.message("reserved.observed.lead"),
+            conditional::under(voice, voice.message("reserved.observed.rest"), &plain.lead),
+        ),
         Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
         Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
         Reservation::SpareConsumers(topic, n) => {
@@ -167,6 +172,8 @@ mod tests {
 
     #[test]
     fn a_reservation_is_grey_and_leads_the_headline_and_a_figure() {
+        let hot_group = "a.name=t&a.client=java&observed=source+group;group+g;end+t+2000,2009,2018,2027,9000,2045;\
+                         owner+t+1,1,2,2,3,3&patterns=k-<1..5000>&rate=1200&capacity=550";
         for (fields, lead) in [
             ("a=2&rows=BBCA,71;TLKM,29", "The load is somewhat uneven: one partition has 71%."),
             ("a=2&rows=BBCA,71;TLKM,29&panel=consumers&members=2", "The load is somewhat uneven: consumer 0 gets 71%."),
@@ -190,6 +197,8 @@ mod tests {
                 "Counting only my-topic, the consumers keep up.",
             ),
             ("topics=2&a=8&b=1&patterns=k-<1..900>&rate=4000&capacity=900&members=8&panel=plan", "Counting only"),
+            (&format!("{hot_group}&panel=plan"), "The cluster output shows a problem"),
+            (&format!("{hot_group}&panel=lag"), "The cluster output shows a problem"),
             ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {
             let (sign, headline, line) = answer(fields);
@@ -197,6 +206,24 @@ mod tests {
                 sign == Sign::Reserved && headline.starts_with(lead) && line.starts_with(lead),
                 "{sign:?} {headline} / {line}"
             );
+        }
+    }
+
+    #[test]
+    fn a_headline_has_the_conditions_and_the_scope_of_its_numbers() {
+        let small_sample = "rows=a;b;c;d;e&panel=plan&rate=9000&capacity=700";
+        let three_topics = "topics=3&a=12&b=12&t3=12&b.client=sarama-hash&join=keyed&patterns=k-<1..400>\
+                        &observed=source+topics;count+my-topic+12&panel=consumers&assumed=members";
+        let many_keys = "topics=2&a=250&b=250&join=keyed&patterns=k-<1..5000>&panel=mapping&assumed=a.client,b.client";
+        for (fields, part, is_said) in [
+            (small_sample, "If the load is even", true),
+            (three_topics, "is not co-partitioned with", true),
+            (three_topics, "Assuming", false),
+            (many_keys, "of the first 1,000 keys would match", true),
+            ("topics=2&a.name=left&b.name=right&rows=oak;elm;fir;ash&panel=load&pin=oak", " in left get", true),
+        ] {
+            let (_, sentence, _) = answer(fields);
+            assert_eq!(sentence.contains(part), is_said, "{sentence}");
         }
     }
 

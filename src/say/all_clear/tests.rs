@@ -61,7 +61,7 @@ fn load_is_about_the_first_topic_until_the_second_is_touched() {
     let topic = |fields: &str| as_given(&format!("panel=load&assumed=a,a.client,b,b.client&{fields}")).load.hotter;
     assert_eq!(["", "a=6"].map(topic), [Some("a"); 2]);
     assert_eq!(["b=8", "b.client=java", "b.name=payments", "load.of=b"].map(topic), [Some("b"); 4]);
-    assert!(answer("panel=load").1.ends_with(" in topic-2."));
+    assert!(voice(&as_given("panel=load")).sentence().lead.plain().contains(" in topic-2 get"));
 }
 
 #[test]

@@ -14,7 +14,11 @@ pub(super) fn sentence(voice: &Voice) -> Option<Text> {
     match voice.panel {
         Panel::Mapping | Panel::Alignment => Some(partitions(voice, yours)),
         Panel::Load => Some(Text::join([partitions(voice, yours), voice.message("caption.yours.uncounted")])),
-        Panel::Redis => slots(voice, &report.your_redis_row()?.keys),
+        Panel::Redis => {
+            let keys = &report.your_redis_row()?.keys;
+            let uncounted = (keys.len() == 1).then(|| voice.message("caption.yours.notAdded"));
+            Some(Text::join([slots(voice, keys)?, uncounted.unwrap_or_default()]))
+        }
         _ => None,
     }
 }

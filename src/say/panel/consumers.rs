@@ -32,7 +32,7 @@ use crate::{
     scenario::{Setting, TopicId},
 };
 
-mod headline;
+pub(in crate::say) mod headline;
 mod notes;
 
 pub(super) const TEXT: PanelText = PanelText {

@@ -23,7 +23,7 @@ fn the_number_of_keys_is_no_cause_of_skew_where_it_is_average() {
     let by_weight = cause("BBCA,45;BBRI,40;TLKM,10;ANTM,5");
     assert!(by_weight.starts_with("Several keys add up to 1.70×"), "{by_weight}");
     let by_number = cause("BBCA,45;BBRI,40;TLKM,15");
-    assert!(by_number.contains("gets 2 of only 3 keys"), "{by_number}");
+    assert!(by_number.contains("has 2 of only 3 keys"), "{by_number}");
 }
 
 #[test]
@@ -42,6 +42,16 @@ fn a_script_with_an_undeclared_key_is_not_marked_as_running() {
         voice(&report).table("redis-command").unwrap().rows[0].mark
     };
     assert_eq!([mark("KEYS[1]"), mark("'cart:' .. ARGV[1]")], ["runs", ""]);
+}
+
+#[test]
+fn a_call_across_slots_fails_even_if_one_master_has_both() {
+    let reason = |call: &str| {
+        let link = format!("panel=redis&redis.command=EVAL \"return redis.call({call})\" 1 cart:{{7}}:a stock:99");
+        voice(&read(&link)).sentence().rest.plain()
+    };
+    assert!(reason("'MGET',KEYS[1],ARGV[1]").ends_with("it fails on any master."));
+    assert!(reason("'GET',ARGV[1]").ends_with("once that slot moves."));
 }
 
 #[test]

@@ -24,6 +24,7 @@ fn the_line_gives_the_result_of_each_state() {
         ("panel=redis&yours=BBCA", "s 10 pairs share a slot."),
         ("panel=redis&tags=on&yours=newsletter@example.com", "notif:"),
         ("panel=redis&tags=on&yours=marketing@example.com", "notif:"),
+        ("origin=own&topics=1&panel=redis&rows=oak;elm&yours=fir", "Typing it changes no count."),
         ("rows=BBCA", "partition 0"),
         ("origin=own&topics=1&a=12&rows=user-42&assumed=a.client", "This assumes the Java client"),
         ("panel=trace&topics=1&a=3&yours=jakarta", "partition 1 of 3. The hashes differ in 22 of 32 bits."),

@@ -19,6 +19,8 @@ mod all_topics;
 mod balance;
 mod without_keys;
 
+pub(in crate::say) use all_topics::names_outliers;
+
 /// The answer and its explanation, with the editable group size and partition counts. If the user pinned (selected) a key, its partitions
 /// and consumers replace the explanation, as does the result of a rebalance.
 pub(super) fn sentence(voice: &Voice) -> Sentence {

@@ -83,7 +83,12 @@ fn no_count_is_enough(messages: &PlanMessages) -> Sentence {
 /// Recommends a partition count and gives the main reason. `action_id` is the message to lead with, unless the group must grow too.
 fn recommendation(messages: &PlanMessages, action_id: &str) -> Sentence {
     if needs_more_consumers(messages) {
-        return messages.sentence("plan.lead.more-consumers", "plan.sizedGroup");
+        let explanation = match (is_tight(messages.plan), messages.uses_key_load()) {
+            (true, _) => "plan.utilization",
+            (false, true) => "plan.sizedGroup",
+            (false, false) => "plan.sizedGroup.even",
+        };
+        return messages.sentence("plan.lead.more-consumers", explanation);
     }
     let plan = messages.plan;
     let recommended = &plan.recommended;

@@ -8,7 +8,10 @@ use crate::{
     report::{
         Report,
         kind::VerdictKind,
-        panel::{consumers::ConsumersAnswer, mapping::MappingAnswer},
+        panel::{
+            consumers::{ConsumersAnswer, answer},
+            mapping::MappingAnswer,
+        },
     },
     say::{Sentence, Text, Voice, topics},
 };
@@ -25,9 +28,14 @@ pub(super) fn applies(report: &Report) -> bool {
     report.has_three_or_more_topics() && !report.settings.is_share_group() && !report.has_only_settings()
 }
 
+/// Whether the headline names topics that are not co-partitioned, which no consumer group changes.
+pub(in crate::say) fn names_outliers(report: &Report) -> bool {
+    applies(report) && is_about_outliers(report, answer(report))
+}
+
 /// What a headline about outliers has no room for.
 pub(super) fn caveat(voice: &Voice, answer: ConsumersAnswer) -> Text {
-    if applies(voice.report) && is_about_outliers(voice.report, answer) {
+    if names_outliers(voice.report) {
         topics::caveat(voice, |voice| super::about_topics_a_and_b(voice, answer))
     } else {
         Text::default()
