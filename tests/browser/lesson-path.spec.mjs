@@ -142,6 +142,9 @@ test('a solved puzzle and a typed name are kept, until the lesson starts over', 
   await expect(page.getByText('Solved.')).toBeVisible();
   for (const step of ['2', '1']) await jump(step);
   await expect(page.getByText('Solved.')).toBeVisible();
+  await jump('5');
+  await page.getByRole('button', { name: 'Puzzles', exact: true }).click();
+  await expect(page.getByText('Solved.')).toBeVisible();
 
   await show(page, 'v1:lesson=partitions&lesson.guess=2');
   await page.getByLabel('Your name').fill('budi');

@@ -79,6 +79,19 @@ test('Back returns to the attempt and to the records that were sent', async ({ p
   await expect(page.locator('.queues')).toContainText('maple');
 });
 
+test('Page Up returns to the solution that a room has seen', async ({ page }) => {
+  await page.goto(`${taskOf(4)}&lesson.values=7%0a8&view=present`);
+  for (const [key, place] of [
+    ['PageDown', /lesson.page=solution/],
+    ['PageDown', /lesson.step=5/],
+    ['PageUp', /lesson.page=solution/],
+  ]) {
+    await expect(page.locator('.lesson')).toBeVisible();
+    await page.keyboard.press(key);
+    await expect(page).toHaveURL(place);
+  }
+});
+
 test('a presentation shows no guess that was made before it', async ({ page }) => {
   await page.goto('/#v1:lesson=partitions&lesson.steps=7&lesson.step=7&lesson.guess=2');
   await expect(page.locator('.outcome h2')).toBeVisible();

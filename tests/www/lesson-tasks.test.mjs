@@ -68,6 +68,11 @@ test('a fix that sets one suitable field becomes a task, which its value solves'
   }
 });
 
+test('a solution that leaves a problem has no blue sign', () => {
+  const sign = (change) => open(own('', change), 'v1:lesson.page=solution').current.sign;
+  assert.deepEqual([sign('b=6'), sign('b=7')], ['on', 'off']);
+});
+
 test('any other fix stays plain', () => {
   for (const change of ['a=9&b=9', 'a.salt=4', 'b=8']) assert.equal(open(own('', change)).path.at(-1).page, 'fix');
 });

@@ -354,7 +354,7 @@ export class Lesson {
     const move = this.step && this.#shown && backward(this.step, this.#shown, introduces(course, number));
     const previous = stepBeside(course, number, -1);
     if (move) this.go(move);
-    else if (previous > 0) this.go({ ...this.#answered(previous), ...lastPage(course.steps[previous - 1], this.#outcome(previous, { ...engine, course }), this.#guesses.values.has(previous)) });
+    else if (previous > 0) this.go({ ...this.#answered(previous), ...lastPage(course.steps[previous - 1], this.#outcome(previous, { ...engine, course }), !presents && this.#guesses.values.has(previous)) });
     else if (presents) this.#restart();
   }
 
@@ -437,7 +437,7 @@ export class Lesson {
       close: () => this.close(),
       print: () => print(),
       article: () => copyInto(/** @type {HTMLElement} */ (pressed), /** @type {Words} */ (this.#session.words), () => this.#handout.article()),
-      puzzles: () => this.go({ lesson: PUZZLES, own: '', step: 1, ...ASKING }),
+      puzzles: () => this.go({ ...(this.#place.lesson !== PUZZLES && { lesson: PUZZLES }), own: '', steps: '', step: 1, ...ASKING }),
       hint: () => this.#attempts.hint(),
       join: () => this.toggleJoin(),
       solve: () => this.#attempts.solve(),

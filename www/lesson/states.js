@@ -264,12 +264,15 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
 
 /** The chart and sentence of a move. Its goal gives the sign. @param {Step} step @param {import('./task.js').Attempt} attempt @param {Report} start @param {Engine} engine */
 function attemptOutcome(step, { task, link, report, sentence, isSolved }, start, engine) {
-  const usual = () =>
-    outcomeOf({ ...step, answer: '', bet: 0 }, 1, { link, reports: [start, report], choices: [] }, engine).headline;
+  const { headline, sign } = sentence
+    ? { headline: [sentence], sign: 'on' }
+    : outcomeOf({ ...step, answer: '', bet: 0 }, 1, { link, reports: [start, report], choices: [] }, engine);
+  // The fix of a lesson file may leave a problem, which the sentence then states.
+  const solvedSign = ['off', 'hot'].includes(sign) ? sign : 'on';
   return {
     link: chartLink({ ...step, shows: task.shows ?? step.shows }, link),
-    headline: sentence ? [sentence] : usual(),
-    sign: isSolved ? 'on' : 'hot',
+    headline,
+    sign: isSolved ? solvedSign : 'hot',
   };
 }
 

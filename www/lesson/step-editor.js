@@ -291,7 +291,9 @@ export class StepEditor {
     const { fix } = evaluated.step;
     this.#task.update(say('task'), fix?.task ?? '', '');
     this.#task.element.hidden = !fix;
-    setText(this.#taskNote, fix?.task && !evaluated.task ? say('noTask') : '');
+    const leavesProblem = fix && evaluated.reports[fix.change]?.answer.tone === 'off';
+    const taskNote = !evaluated.task ? say('noTask') : leavesProblem ? say('stillFails') : '';
+    setText(this.#taskNote, fix?.task ? taskNote : '');
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     const lacksCorrect = !issue && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);
