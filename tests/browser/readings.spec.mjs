@@ -81,6 +81,14 @@ for (const [typed, button, rows] of [
     await expect.poll(async () => (await report(page)).link).toContain(`rows=${rows}`);
   });
 
+test('quotes around a listed key get their note while they are typed', async ({ page }) => {
+  await open(page, 'v1:origin=own&rows=00417', false);
+  await page.locator('.add').fill('"00417"');
+  await expect(page.getByText('The quotes are not read')).toBeVisible();
+  await page.getByRole('button', { name: 'Use the whole line as the key' }).click();
+  await expect.poll(async () => (await report(page)).link).toContain('%2200417%22');
+});
+
 test('a count that is out of range opens no answer', async ({ page }) => {
   await open(page, '', false);
   await paste(page, 'Why is one of my Kafka consumers idle all the time? I have many topics.');

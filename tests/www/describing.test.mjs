@@ -85,3 +85,11 @@ test('a refused line is named, and the others are added', async () => {
   assert.deepEqual(page.keyNames, ['oak', 'elm']);
   assert.match(page.controller.notice, /^acme,140%: /);
 });
+
+test('a salt for hot keys goes with them, and one for all keys stays', async () => {
+  const saltAfterTable = async (scope) => {
+    const page = new Page(`v1:origin=own&topics=1&rows=megacorp,90;oak,5&a.salt=12&a.salted=${scope}`);
+    return (await page.paste('key,count\nbigco,90\nelm,5\n')).report.settings.a.salt;
+  };
+  assert.deepEqual([await saltAfterTable('hot'), await saltAfterTable('all')], [0, 12]);
+});

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { isBare } from '../../www/base/prefixes.js';
+import { classify, hintOf } from '../../www/keys/enter.js';
 import { Page } from './page.mjs';
 
 const edit = (field, text) => ({ type: 'edit', field, text });
@@ -135,4 +136,16 @@ test('the hash-tag switch stays as it is when the keys get another reading', () 
   assert.ok(page.report.redis.tagging.isOn);
   assert.ok(page.do(edit('redis.keys', 'patterns')).report.settings.tags);
   assert.ok(!page.do(edit('tags', 'off')).do(edit('redis.keys', 'literal')).report.redis.tagging.isOn);
+});
+
+test('complete keys do not switch hash tags on for a command that was shown without', () => {
+  const page = typed('alice').do(REDIS).do(edit('tags', 'on')).do(edit('redis.command', 'MGET a:7:x a:7:y'));
+  assert.doesNotMatch(page.do(edit('redis.keys', 'literal')).report.link, /redis\.tags=on/);
+});
+
+test('with hash tags on, the hint says that a new key may get one', () => {
+  const hint = ({ actions }) => hintOf(actions, classify(actions, 'ship:43', true));
+  const page = typed('ship:42', 'ship:42:crew').do(REDIS);
+  assert.equal(hint(page), 'page.hint.enter');
+  assert.equal(hint(page.do(edit('redis.tags', 'on'))), 'page.hint.mayTag');
 });

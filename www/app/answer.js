@@ -23,14 +23,14 @@ function sentenceOf(now) {
 }
 
 /** The scenario's tags, and the question of an unchanged example. @param {Now} now @param {readonly import('../state/scenario.js').Preset[]} presets */
-function origin({ state, report, words, preview, topicPattern }, presets) {
+function origin({ state, report, words, preview, topicPattern, chartsCommand }, presets) {
   const { example } = state.scenario;
   const preset = presets.find(({ id }) => id === example?.id);
   const isUnchanged = preset && settingsOf(preset.link) === settingsOf(report.link);
   const name = preset && words.text('page.exampleNamed', { name: words.text(`presets.${preset.id}`) });
   const label = !name ? words.text('page.example') : isUnchanged ? name : words.text('page.changed', { name });
   const isAsked = isUnchanged && !preview && (valueOf(preset.link, 'panel') || 'mapping') === report.settings.panel;
-  const isWhatIf = report.redis.tagging?.renamed || (report.settings.tags && prefixesOf(report));
+  const isWhatIf = report.redis.tagging?.renamed || (!chartsCommand && report.settings.tags && prefixesOf(report));
   const tags = [
     ...(preview ? [el('span', { class: 'tag solid' }, words.text('page.preview.tag'))] : []),
     el('span', { class: example ? 'tag' : 'tag own' }, example ? label : words.text('page.own')),

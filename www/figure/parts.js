@@ -95,7 +95,9 @@ export class Parts {
 
   /** @param {KeyboardEvent} event */
   #key(event) {
-    const act = { r: this.#context.actions.reset, '?': () => this.#toggleHelp() }[event.key.toLowerCase()];
+    // Elsewhere, a letter is more likely meant for a field that lacks the focus.
+    const reset = event.target instanceof HTMLCanvasElement ? this.#context.actions.reset : undefined;
+    const act = { r: reset, '?': () => this.#toggleHelp() }[event.key.toLowerCase()];
     if (act && !isOurs(event) && !isShortcut(event) && this.now?.controls !== 'none') {
       event.preventDefault();
       act();

@@ -20,10 +20,10 @@ function otherReading(actions, line, isAdded) {
   const whole = { lines: [`"${line.replaceAll('"', '""')}"`], action: 'page.whole' };
   if (listed.length > 0 && kind === 'key' && !hasColumns(actions.report()))
     return { lines: listed, action: 'page.split' };
+  if (/^"[^",<]+"$/.test(line)) return { ...whole, note: 'page.quotes' };
   if (!isAdded)
     return !actions.can().reader && kind === 'refused' && isImport(line) && !isSensitive(line) ? whole : null;
   if (key !== line && DOUBTFUL_WEIGHT.test(line)) return { ...whole, note: 'page.weight' };
-  if (/^"[^",<]+"$/.test(line)) return { ...whole, note: 'page.quotes' };
   if (/^null(,[\d.]+)?$/i.test(line))
     return { lines: [line.slice('null'.length) || ',1'], action: 'page.toNull', note: 'page.nullText' };
   if (key === line && TRAILING_NUMBER.test(line))

@@ -36,7 +36,10 @@ export function hintOf(actions, input) {
   const part = input.key !== input.line && input.key;
   const addsPart =
     part && typeof actions.keys({ text: part })?.known === 'number' ? 'page.hint.weight' : 'page.hint.part';
-  const addsKey = part ? addsPart : 'page.hint.enter';
+  // A new key can change the suggested tags, and with them the slot that is shown for it.
+  const { settings, redis } = actions.report() ?? {};
+  const mayBeTagged = settings?.panel === 'redis' && redis?.tagging?.isOn && !input.line.includes('{');
+  const addsKey = part ? addsPart : mayBeTagged ? 'page.hint.mayTag' : 'page.hint.enter';
   const adds = input.kind === 'key' ? addsKey : input.kind === 'share' ? 'page.hint.share' : 'page.hint.pattern';
   return {
     read: 'page.hint.read',

@@ -17,6 +17,8 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
   const fields = [];
   for (const id of topicsIn(link)) {
     if (column !== null) fields.push([`${id}.key`, column]);
+    // It was chosen for particular hot keys.
+    if (valueOf(link, `${id}.salted`) === 'hot' && valueOf(link, `${id}.salt`) !== '') fields.push([`${id}.salt`, '0']);
     const wasStated = scenario.statedFormat && valueOf(link, `${id}.format`) === scenario.statedFormat;
     if (format || wasStated) fields.push([`${id}.format`, format || 'text']);
   }

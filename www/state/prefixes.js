@@ -68,6 +68,8 @@ function switchField(scenario) {
 
 /** Keeps hash tags on when the keys get another reading. @param {Scenario} before @param {Scenario} after */
 export function withTagsKept(before, after) {
+  // The switch then showed the command's state.
+  if (valueOf(linkOf(before), COMMAND) !== '') return after;
   const [from, to] = [before, after].map(switchField);
   const isOn = [before, after].every((scenario) => valueOf(linkOf(scenario), from) === 'on');
   return from !== to && isOn ? withFields(without(after, [from]), [[to, 'on']]) : after;
