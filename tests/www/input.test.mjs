@@ -13,6 +13,9 @@ const [SEQUENCES, STEPS] = [process.env.COPARTITION_FULL ? 1000 : 200, 6];
 /** Of a longer list, only the first keys are read. */
 const MAX_KEYS = 60;
 
+/** Key patterns and complete keys each have a field for the hash-tag switch. */
+const hashTags = (link) => (['tags', 'redis.tags'].some((field) => valueOf(link, field) === 'on') ? 'on' : 'off');
+
 /** How to read each field that a link or the user may choose, and a value for it. */
 const FIELDS = {
   a: [({ a }) => a.partitions, '20'],
@@ -24,7 +27,7 @@ const FIELDS = {
   'a.salted': [({ a }) => a.salted, 'hot'],
   join: [({ join }) => join, 'none'],
   assignor: [({ assignor }) => assignor, 'roundrobin'],
-  tags: [(_, link) => valueOf(link, 'tags'), 'on'],
+  tags: [(_, link) => hashTags(link), 'on'],
   'redis.a': [(_, link) => valueOf(link, 'redis.a'), 'sess:<key>'],
 };
 const OF_SECOND_TOPIC = ['b', 'b.client', 'join'];
@@ -78,7 +81,7 @@ const IMPORTS = [
 
 function snapshot({ session: { report }, state: { scenario }, actions }) {
   const { rows } = actions.keys({ text: '', selection: '', first: [], from: 0, to: MAX_KEYS, columns: 0 });
-  const keys = new Map(rows.map(({ row }) => [row.key?.replaceAll('·', ' '), row.id]));
+  const keys = new Map(rows.map(({ row }) => [row.key?.replaceAll('·', ' ').replace(/[{}]/g, ''), row.id]));
   return { report, settings: report.settings, scenario, keys, isExample: Boolean(scenario.example) };
 }
 
@@ -93,7 +96,7 @@ function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed, has
     report.consumers.members,
     report.redis.masters.length,
     settings.assignor,
-    valueOf(report.link, 'tags'),
+    hashTags(report.link),
   ];
   assert.deepEqual(others(after), others(before));
   const isFirst = hasExampleKeys || before.keys.size === 0;
@@ -154,7 +157,7 @@ const ACTS = {
   type({ page, one, log, hints, model }, { settings }) {
     const input = log(one(LINES));
     const line = classify(page.actions, input.line, page.actions.can().reader);
-    const hint = hintOf(page.actions, line).replace('page.hint.', '');
+    const hint = hintOf(page.actions, line).replace('page.hint.', '').replace('mayTag', 'enter');
     hints.add(hint);
     assert.ok(enterLine(Object.assign(model, { panel: settings.panel }), input, hint).includes(hint), hint);
     const after = snapshot(page.type(input.line));

@@ -58,7 +58,7 @@ test('a card names the cause, and gives no all-clear that rests on an assumed va
     ['t3=6', 'co-partitioned', true],
     ['t3=12', '6 vs 12 partitions', false],
     ['t3.client=kcat', 'murmur2 vs crc32', false],
-    ['t3.salt=4', 'key or serializer differs', false],
+    ['t3.salt=4', 'salt differs', false],
     ['t3.client=flink-fixed', 'not known to match', null],
     [`${own}&assumed=t3.client`, 'co-partitioned', true],
     [`${own}&a.format=avro-string&t3.format=avro-string`, 'same settings (assumed)', null],
