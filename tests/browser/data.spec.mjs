@@ -99,7 +99,7 @@ test("records by partition are opened like a file, and another count says what i
   await page.getByRole("checkbox", { name: "Joined by key" }).check();
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
-  const issue = page.getByText("These record counts were computed with 6.");
+  const issue = page.getByRole("group", { name: "Topics" }).getByText("These record counts were computed with 6.");
   await expect(page.getByText("These record counts were computed with")).toBeHidden();
   await field(page, "a").fill("7");
   await field(page, "a").press("Enter");

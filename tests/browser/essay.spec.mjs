@@ -136,7 +136,9 @@ for (const [reducedMotion, attribute] of [
   test(`a player stays at its result with ${attribute ? 'reduced motion' : 'no autoplay'}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion });
     await post(page, `<co-partition preset="resize-order" compact caption ${attribute}></co-partition>`);
-    await expect(page.locator('.replay [data-act="play"]')).toHaveText('Replay', { timeout: 3000 });
+    const play = page.locator('.replay [data-act="play"]');
+    await expect(play).toBeVisible();
+    await expect(play).toHaveText('Replay', { timeout: 3000 });
   });
 
 test('a guess with fields takes its answer from the changed figure', async ({ page }) => {
