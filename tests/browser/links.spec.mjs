@@ -63,7 +63,7 @@ test("Back undoes what was done step by step, and Forward does it again", { tag:
   await panel(page, "load");
   await preset(page, "hot-region");
   await expect.poll(() => hash(page)).toContain("jakarta");
-  await page.locator("canvas[tabindex]").first().press("r");
+  await page.locator('canvas[tabindex="0"]:visible').first().press("r");
   await expect.poll(() => hash(page)).toBe("#v1:panel=load");
   await page.goBack();
   await expect(origin(page)).toHaveText(/^Example: hot region/i);
@@ -120,7 +120,7 @@ test("Back takes what was typed and could not be taken with it; what changes not
   await field(page, "a").fill("abc");
   await page.clock.fastForward(REST);
   await page.locator('[role="tab"][data-panel="mapping"]').click();
-  await page.locator("canvas[tabindex]").first().press("r");
+  await page.locator('canvas[tabindex="0"]:visible').first().press("r");
   await page.clock.fastForward(REST);
   expect(await entries(page)).toBe(before);
   expect(hash(page)).toBe("");

@@ -101,7 +101,7 @@ test("a preset, and back to the start of its panel", { tag: "@full" }, async ({ 
   await page.keyboard.press("r");
   await settled(page);
   await expect(sentence(page)).toContainText("70%");
-  await page.locator("canvas[tabindex]").first().press("r");
+  await page.locator('canvas[tabindex="0"]:visible').first().press("r");
   await expect(sentence(page)).toContainText("partition 0 in market-updates has 54% of the traffic");
   await expect.poll(() => new URL(page.url()).hash).toBe("#v1:panel=load");
 });
