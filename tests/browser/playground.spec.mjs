@@ -176,7 +176,7 @@ test("every main chart names the reader's key, and the result says where it goes
     await page.evaluate(() => (window.drawn = ''));
     await figure.getByRole('textbox').fill('user-40');
     await expect(figure.locator('.result')).toHaveText(
-      new RegExp(`^${result}.* ${totals.replace(/\d+ pairs/, 'the other $&')}$`),
+      new RegExp(`^${result}.* ${totals.replace(/\d+ pairs/, "the figure's $&")}$`),
     );
     expect(await page.evaluate(() => window.drawn), fields).toContain('user-40');
   }
