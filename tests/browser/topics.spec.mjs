@@ -133,7 +133,7 @@ test('the Redis panel hashes a typed key or command as it is', async ({ page }) 
 test('a card shows its salt, whether or not its topic is compared', async ({ page }) => {
   const salts = 'a.salt=8&a.salted=hot&t3.salt=8&t3.salted=hot';
   await open(page, `v1:origin=own&join=keyed&topics=3&a=12&b=12&t3=12&patterns=k-<1..900>&${salts}`, false);
-  await expect(page.getByRole('button', { name: /topic-3.*salt 8/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /3 Java.*salt 8/ })).toBeVisible();
   await expect(page.getByText('salt differs')).toBeVisible();
   await expect(page.locator('.fix')).toContainText('Remove the salt');
 });
