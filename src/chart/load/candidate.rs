@@ -18,7 +18,7 @@ const GAP: f64 = 6.0;
 
 pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States, index: usize) {
     let Some(candidate) = report.load.candidates.get(index) else { return };
-    let (heat, width) = (candidate.heat(), pen.look.width);
+    let (heat, width) = (report.candidate_heat(candidate), pen.look.width);
     let all_bars = report.load.candidates.iter().flat_map(|one| &one.load.all_traffic().bars);
     let scale = Scale::up_to(all_bars.map(Bar::height).fold(0.0, f64::max));
     let mut topic = Topic::new(heat, Side::A, &scale, false);

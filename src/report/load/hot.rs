@@ -73,14 +73,6 @@ impl Heat<'_> {
     }
 }
 
-impl KeyCandidate {
-    pub(crate) fn heat(&self) -> Heat<'_> {
-        let load = self.load.all_traffic();
-        let is_orange = self.has_hot_partition() == Some(true) && !load.may_be_hot_by_skipping();
-        Heat { load, is_orange, is_salted: false, has_keys: true }
-    }
-}
-
 impl Report {
     /// Whether the Mapping chart is the Load chart: there is one topic, with too many keys to name, or with only record counts.
     pub(crate) fn maps_as_load(&self) -> bool {
@@ -116,11 +108,42 @@ impl Report {
         }
     }
 
+    pub(crate) fn candidate_heat<'a>(&self, candidate: &'a KeyCandidate) -> Heat<'a> {
+        let load = candidate.load.all_traffic();
+        Heat {
+            load,
+            is_orange: candidate.has_hot_partition() == Some(true) && !load.may_be_hot_by_skipping(),
+            is_salted: candidate.is_key && self.settings.topic(TopicId::named(self.load.of)).salt > 0,
+            has_keys: true,
+        }
+    }
+
     /// The number of buckets with the lowest busiest partition, if that is hot with every number.
     #[cfg(feature = "chart")]
     pub(crate) fn least_hot_salt(&self) -> Option<u32> {
         let curve = self.load.salt_curve.as_ref()?;
         let (buckets, share) = (1..).zip(&curve.busiest).min_by(|one, other| one.1.total_cmp(other.1))?;
         (*share >= HOT * self.load.topic(curve.topic).fair_share).then_some(buckets)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::{format, vec::Vec};
+
+    use super::Tone;
+    use crate::{report::report, scenario::link};
+
+    #[test]
+    fn only_the_card_of_the_salted_column_has_buckets() {
+        let has_buckets = |salt: u32| {
+            let table = "columns=order+region&rows=o-1+us,70;o-2+eu,20;o-3+apac,10&load.columns=all";
+            let (scenario, issues) =
+                link::read(&format!("v1:topics=1&a=6&panel=load&{table}&a.key=region&a.salt={salt}"), None);
+            let report = report(&scenario, issues);
+            let cards = report.load.candidates.iter();
+            cards.map(|card| report.candidate_heat(card).has(Tone::Bucket)).collect::<Vec<_>>()
+        };
+        assert_eq!([has_buckets(0), has_buckets(8)], [[false, false], [false, true]]);
     }
 }

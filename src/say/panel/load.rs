@@ -13,7 +13,7 @@ use crate::{
     report::{
         Overall, Report,
         kind::Skew,
-        load::{HOT, KeyCandidate, hot::Tone},
+        load::{HOT, hot::Tone},
         reservation::Reservation,
     },
     say::{
@@ -119,7 +119,8 @@ pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let (report, topics) = (voice.report, voice.pair());
     let has_cards = !report.load.candidates.is_empty();
     let heats = || {
-        topics.iter().map(|topic| report.heat(topic.id)).chain(report.load.candidates.iter().map(KeyCandidate::heat))
+        let cards = report.load.candidates.iter().map(|candidate| report.candidate_heat(candidate));
+        topics.iter().map(|topic| report.heat(topic.id)).chain(cards)
     };
     let [has_neighbours, has_buckets] =
         [Tone::BesideHotKey, Tone::Bucket].map(|tone| heats().any(|heat| heat.has(tone)));
