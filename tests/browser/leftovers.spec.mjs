@@ -121,3 +121,31 @@ test('the hint about patterns follows the focus and moves no row, and a share is
   await share.hover();
   await expect(share).not.toHaveCSS('border-top-color', 'rgba(0, 0, 0, 0)');
 });
+
+test('the hash tags of a list do not make a pasted command a what-if', async ({ page }) => {
+  await open(page, '', false);
+  await field(page, 'add').pressSequentially('alice\nbob\n');
+  await page.getByRole('tab', { name: 'Redis' }).click();
+  await page.getByRole('switch').click();
+  const badge = page.getByText('What-if', { exact: true });
+  await expect(badge).toBeVisible();
+  await paste(page, 'MGET a:1 b:1');
+  await expect(sentence(page)).toContainText('CROSSSLOT');
+  await expect(badge).toBeHidden();
+});
+
+test('in a preview, Plan does not call the proposed count the current one', async ({ page }) => {
+  await open(page, 'v1:panel=plan', false);
+  await page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.drawn = [];
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...at) {
+      window.drawn.push(text);
+      fillText.call(this, text, ...at);
+    };
+  });
+  await act(page, 'preview').click();
+  await settled(page);
+  const markers = await page.evaluate(() => window.drawn.filter((text) => /\b(now|shown)\b/.test(text)));
+  expect(markers.at(-1)).toContain('shown');
+});

@@ -140,3 +140,15 @@ test('the editor makes a task of a fix, or says why it cannot', async ({ page })
   await page.locator('.lesson .settings input').fill('6');
   await expect(page.locator('[data-solved]')).toHaveText('Solved. Use six.');
 });
+
+test('the editor says that a task leaves a problem @full', async ({ page }) => {
+  const steps = [{ link: 'v1:', question: 'Ours?', changes: ['b=6', 'b=7'], fix: 'Use six.' }];
+  await page.goto(`/#v1:lesson=new&lesson.text=${encodeURIComponent(JSON.stringify({ steps }))}`);
+  await page.getByLabel('A task that leads').fill('Match them.');
+  await page.keyboard.press('Tab');
+  const [chart, note] = [page.getByLabel('The chart that shows the fix'), page.getByText('still shows a problem')];
+  await chart.selectOption('2');
+  await expect(note).toBeVisible();
+  await chart.selectOption('1');
+  await expect(note).toBeHidden();
+});

@@ -52,6 +52,16 @@ fn the_plan_names_its_topic_and_says_why_smaller_counts_are_out() {
 }
 
 #[test]
+fn the_unlabelled_destinations_of_a_partition_are_counted() {
+    // With coprime counts, a partition's keys go to every partition of the other topic. Four have a label.
+    for (count, expected) in [(5, "1 more partition:"), (7, "3 more partitions:")] {
+        let report = reported(&format!("v1:a=6&b={count}&patterns=cus-<1..5000>"), None);
+        let texts = texts(Chart::Mapping, &report, &Told("height=360 pin=partition:a:0:0").look(Chart::Mapping, 910.0));
+        assert!(texts.iter().any(|(text, _)| text.starts_with(expected)), "{texts:?}");
+    }
+}
+
+#[test]
 fn nothing_is_unread_after_a_drain() {
     let unread = |step: &str| {
         let link = format!("v1:topics=1&change=8&backlog=40&panel=records&rollout=drain{step}");
