@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 
 import { article } from "./article.mjs";
-import { axe, closeMenu, disclose, embedPasted, expect, go, iframeAction, menu, open, panel, settled, test, typeKeys } from "./support.mjs";
+import { axe, closeMenu, disclose, embedPasted, expect, go, iframeAction, menu, open, panel, recordChartText, settled, test, typeKeys } from "./support.mjs";
 
 const share = (page) => page.locator(".share");
 const opener = (page) => page.locator('[data-menu="share"]');
@@ -288,14 +288,7 @@ test("CSV has every row and every key as it is, however many and whatever they h
 test("pasted client ids are shown, and are in no link, report or file", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, "", false);
-  await page.evaluate(() => {
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    window.drawn = [];
-    CanvasRenderingContext2D.prototype.fillText = function (text, ...at) {
-      window.drawn.push(text);
-      fillText.call(this, text, ...at);
-    };
-  });
+  await recordChartText(page);
   await page.locator("input[type=file]").first().setInputFiles("tests/fixtures/observed/answers/consumer-name.txt");
   await expect(page.getByText(/Its client id is consumer-billing-3/).first()).toBeVisible();
   await expect.poll(() => page.evaluate(() => window.drawn)).toContain("consumer-billing-3");

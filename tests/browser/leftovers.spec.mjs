@@ -1,6 +1,6 @@
 // What one task leaves behind for the next: text in the input, a salt, a tag that is off, or the window's size.
 
-import { act, applyFix, expect, field, open, paste, sentence, settled, test } from './support.mjs';
+import { act, applyFix, expect, field, open, paste, recordChartText, sentence, settled, test } from './support.mjs';
 
 const OWN = 'v1:origin=own&a.client=java';
 const TAGGED = `${OWN}&topics=1&panel=redis&rows=limit:{globex}:minute;limit:{globex}:hour;limit:{initech}:minute;limit:{initech}:hour&redis.tags=off`;
@@ -136,14 +136,7 @@ test('the hash tags of a list do not make a pasted command a what-if', async ({ 
 
 test('in a preview, Plan does not call the proposed count the current one', async ({ page }) => {
   await open(page, 'v1:panel=plan', false);
-  await page.evaluate(() => {
-    const { fillText } = CanvasRenderingContext2D.prototype;
-    window.drawn = [];
-    CanvasRenderingContext2D.prototype.fillText = function (text, ...at) {
-      window.drawn.push(text);
-      fillText.call(this, text, ...at);
-    };
-  });
+  await recordChartText(page);
   await act(page, 'preview').click();
   await settled(page);
   const markers = await page.evaluate(() => window.drawn.filter((text) => /\b(now|shown)\b/.test(text)));

@@ -243,3 +243,15 @@ export async function downloadFiles(page, folder) {
     writeFileSync(join(folder, name), bytes);
   }
 }
+
+/** Collects every text that a canvas draws from now on in `window.drawn`. */
+export function recordChartText(page) {
+  return page.evaluate(() => {
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    window.drawn = [];
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...at) {
+      window.drawn.push(text);
+      fillText.call(this, text, ...at);
+    };
+  });
+}
