@@ -503,15 +503,18 @@ impl RedisKey {
     }
 
     fn new(key: &[u8], owners: &Owners) -> Self {
+        Self { master: owners.of(slot(key)), ..Self::without_master(key) }
+    }
+
+    pub(super) fn without_master(key: &[u8]) -> Self {
         let hashed = hashed_range(key);
-        let slot = slot(key);
         let part = |range: Range<usize>| label(key.get(range).unwrap_or_default());
         Self {
             before: part(0..hashed.start),
             hashed: part(hashed.clone()),
             after: part(hashed.end..key.len()),
-            slot: slot.get(),
-            master: owners.of(slot),
+            slot: slot(key).get(),
+            master: None,
         }
     }
 }

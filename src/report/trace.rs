@@ -18,7 +18,7 @@ use crate::{
 };
 
 mod hashing;
-pub(super) mod slot;
+mod slot;
 mod state;
 
 pub use hashing::{ComparedKey, HashTrace};

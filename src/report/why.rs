@@ -1,4 +1,4 @@
-//! One key's steps to its partitions or slots, for the why strip. They are computed by the functions of [`trace`].
+//! One key's steps to its partitions or slots, for the why strip. Those to a partition are computed by [`trace`].
 
 use alloc::{string::String, vec::Vec};
 
@@ -7,10 +7,13 @@ use super::{
     evidence::Weighted,
     label,
     placed::{KEY_COLUMN_A, key_column_b},
-    trace::{self, SlotKey},
+    redis::RedisKey,
+    trace,
 };
 use crate::{
     cache::Budget,
+    hash::crc16,
+    redis::hashed_part,
     scenario::{Panel, Scenario, Topic, TopicId, rows},
 };
 
@@ -27,7 +30,13 @@ pub(crate) enum Paths {
     /// For each topic, the key as it is displayed, or `None` if it is null, and its steps.
     Partitions(Vec<(Option<String>, TraceSide)>),
     /// Each Redis key, with its checksum.
-    Slots(Vec<(SlotKey, u32)>),
+    Slots(Vec<(RedisKey, u16)>),
+}
+
+impl Paths {
+    fn to_slots<'a>(names: impl Iterator<Item = &'a [u8]>) -> Self {
+        Self::Slots(names.map(|name| (RedisKey::without_master(name), crc16(hashed_part(name)))).collect())
+    }
 }
 
 impl Report {
@@ -60,7 +69,7 @@ impl Report {
         let second = others.iter().find(|key| key.slot != first.slot).or(others.first());
         let rows = [Some(first), second].map(|key| self.redis.rows.iter().find(|row| row.keys.first() == key));
         let names = rows.into_iter().filter_map(|row| scenario.rows.cell(row?.id as usize, KEY_COLUMN_A));
-        Some(Why { id: None, paths: Paths::Slots(names.map(|name| trace::slot::of_name(name, &self.redis)).collect()) })
+        Some(Why { id: None, paths: Paths::to_slots(names) })
     }
 
     /// The heaviest listed key that shows the open panel's problem, or else the heaviest.
@@ -90,8 +99,7 @@ impl Report {
     fn paths(&self, scenario: &Scenario, [key_a, key_b]: [Option<&[u8]>; 2]) -> Option<Paths> {
         if self.panel() == Panel::Redis {
             let names = self.redis.names_of(scenario, [key_a.or(key_b)?, key_b.or(key_a)?]);
-            let slots = names.iter().take(MAX_PATHS).map(|name| trace::slot::of_name(name, &self.redis));
-            return Some(Paths::Slots(slots.collect()));
+            return Some(Paths::to_slots(names.iter().take(MAX_PATHS).map(Vec::as_slice)));
         }
         let path = |((_, topic), key): ((_, &Topic), Option<&[u8]>)| (key.map(label), trace::of_key(topic, key));
         Some(Paths::Partitions(scenario.topics().zip([key_a, key_b]).map(path).collect()))

@@ -12,13 +12,13 @@ use super::{Piece, Text, Voice, names};
 use crate::{
     partitioner::{Reduction, Rule},
     report::{
-        TraceSide,
+        Report, TraceSide,
         kind::PlacementKind,
-        trace::SlotKey,
+        redis::RedisKey,
         why::{Paths, Why},
     },
-    scenario::TopicId,
-    text::shorten,
+    scenario::{Panel, TopicId},
+    text::{distinct, shorten, tagged},
     tone::Tone,
 };
 
@@ -87,6 +87,27 @@ impl SaidWhy {
         };
         Self { key, tone, branches: merged(branches) }
     }
+
+    /// Shortens each key to `max_columns`, and keeps what tells it from the strip's other key and from those that the report lists.
+    pub(crate) fn shorten_keys(&mut self, report: &Report, max_columns: usize) {
+        let mut names: Vec<_> = self.branches.iter().flat_map(|branch| &branch.keys).map(Text::plain).collect();
+        if report.panel() == Panel::Redis {
+            names.extend(report.redis.rows.iter().flat_map(|row| &row.keys).map(RedisKey::name));
+        } else {
+            names.extend(report.listed_keys().map(String::from));
+        }
+        let others: Vec<_> = names.iter().map(String::as_str).collect();
+        for text in self.branches.iter_mut().flat_map(|branch| &mut branch.keys) {
+            *text = match text.pieces() {
+                [Piece::Key { key, .. }] => Text::key(&distinct::shorten(key, others.iter().copied(), max_columns)),
+                [Piece::Redis { before, hashed, after, .. }] => {
+                    let [before, hashed, after] = tagged::fit([before, hashed, after], &others, max_columns);
+                    Piece::Redis { before, hashed, after, blamed: false }.into()
+                }
+                _ => continue,
+            };
+        }
+    }
 }
 
 /// Says only once what two branches share.
@@ -105,9 +126,9 @@ fn merged(mut branches: Vec<WhyBranch>) -> Vec<WhyBranch> {
     branches
 }
 
-fn to_slot(voice: &Voice, key: SlotKey, checksum: u32) -> WhyBranch {
-    let SlotKey { before, hashed, after, slot, .. } = key;
-    let key = Piece::Redis { before: before.text, hashed: hashed.text, after: after.text, blamed: false };
+fn to_slot(voice: &Voice, key: RedisKey, checksum: u16) -> WhyBranch {
+    let RedisKey { before, hashed, after, slot, .. } = key;
+    let key = Piece::Redis { before, hashed, after, blamed: false };
     WhyBranch {
         keys: Vec::from([key.into()]),
         function: "CRC16".into(),

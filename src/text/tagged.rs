@@ -43,6 +43,17 @@ pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[S
     Some([format!("{}{{", fit(0, spare - after_room)), short_tag, format!("}}{}", fit(2, after_room))])
 }
 
+/// Like [`parts`], for the text before, in and after the hashed part of any Redis key. Without a tag, the whole key is hashed.
+#[cfg(any(test, feature = "chart"))]
+pub(crate) fn fit(key @ [before, ..]: [&str; 3], others: &[&str], max_columns: usize) -> [String; 3] {
+    let whole = key.concat();
+    if columns(&whole) <= max_columns {
+        return key.map(String::from);
+    }
+    let untagged = || [String::new(), distinct::shorten(&whole, others.iter().copied(), max_columns), String::new()];
+    parts(&whole, others, max_columns).filter(|_| !before.is_empty()).unwrap_or_else(untagged)
+}
+
 #[cfg(test)]
 mod tests {
     use super::{columns, parts};

@@ -28,11 +28,25 @@ impl View {
     }
 
     /// The why strip for the line that is being typed, or else for the key with this id; `undefined` if the panel has none.
-    pub fn why(&self, language: &Language, draft: &str, key: Option<u32>) -> Result<Option<Ts<SaidWhy>>, JsError> {
-        let why = self.report.has_why().then(|| match self.command.as_ref().filter(|_| draft.is_empty()) {
-            Some(command) => command.report.why_of_first_keys(&command.scenario),
-            None => self.report.why(&self.scenario, draft.as_bytes(), key),
-        });
-        why.map(|why| SaidWhy::of(&self.voice(language), why).into_ts().map_err(JsError::from)).transpose()
+    /// Its keys are whole unless `key_columns` is given.
+    pub fn why(
+        &self,
+        language: &Language,
+        draft: &str,
+        key: Option<u32>,
+        key_columns: Option<usize>,
+    ) -> Result<Option<Ts<SaidWhy>>, JsError> {
+        if !self.report.has_why() {
+            return Ok(None);
+        }
+        let (report, why) = match self.command.as_ref().filter(|_| draft.is_empty()) {
+            Some(command) => (&command.report, command.report.why_of_first_keys(&command.scenario)),
+            None => (&self.report, self.report.why(&self.scenario, draft.as_bytes(), key)),
+        };
+        let mut said = SaidWhy::of(&self.voice(language), why);
+        if let Some(max_columns) = key_columns {
+            said.shorten_keys(report, max_columns);
+        }
+        Ok(Some(said.into_ts()?))
     }
 }

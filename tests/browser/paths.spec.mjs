@@ -57,6 +57,21 @@ for (const viewport of [
     await expect(page.getByPlaceholder('Kafka')).toBeVisible();
   });
 
+for (const name of ['mapping', 'redis'])
+  test(`the why strip of ${name} keeps a long key's id on a phone, and the whole key where it fits`, async ({
+    page,
+  }) => {
+    const keys = [4, 7].map((id) => `production:eu-west:merchant:${id}:settlements:pending-review`);
+    await page.setViewportSize({ width: 390, height: 664 });
+    await open(page, `v1:origin=own&topics=1&a=12&panel=${name}&rows=${keys.join(';')}&pin=${keys[0]}`, false);
+    const strip = page.getByRole('group', { name: 'Why' }).locator('p');
+    await expect(strip.getByTitle(keys[0])).toHaveText(/….*4|4.*…/);
+    expect(await strip.ariaSnapshot()).toContain(keys[0]);
+    expect(await strip.evaluate((steps) => steps.scrollWidth - steps.clientWidth)).toBe(0);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await expect(strip.locator('.key')).toHaveText(keys[0]);
+  });
+
 test('Ctrl+Z undoes a stepper and a switch, but only the text of a key that is being typed', async ({ page }) => {
   await open(page, '', false);
   const count = field(page, 'b');

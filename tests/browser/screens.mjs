@@ -176,13 +176,7 @@ export const collisions = (page, part) =>
           }
           if (isUnseen) continue;
           // Trace shows all bytes, and its list names the clients of the matrix. A brief fix's button shows all of it.
-          // The why strip shortens a key that the key list has in full.
-          if (
-            isCut &&
-            !element.closest(
-              '.bytes, [data-table="agreement"] th, [data-brief], .why-key, .why-long, .under-chart > .assumed',
-            )
-          )
+          if (isCut && !element.closest('.bytes, [data-table="agreement"] th, [data-brief], .under-chart > .assumed'))
             found.push(`cut off: ${nameOf(node)}`);
           else if (box.right > box.left && box.bottom > box.top) seen.push({ node, layer, ...box });
         }

@@ -425,7 +425,7 @@ export class App {
   draw() {
     this.#showDraft();
     const { now } = this.#parts;
-    if (now) this.#why.update(this.#context.charts.explain(now), now);
+    if (now) this.#why.update(now);
     this.#answer.fit();
     this.#steadyChart.fit(now);
     this.#firstScreen.fit();

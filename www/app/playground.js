@@ -155,7 +155,7 @@ export class Playground {
     const { now, area } = this.#parts;
     if (!now) return;
     this.#sidebar.keys.followInput(now);
-    this.#why.update(this.#context.charts.explain(now), now);
+    this.#why.update(now);
     this.#answer.fit();
     this.#placeMasters(now);
     area.draw();

@@ -8,14 +8,18 @@ import { nodes, plain } from '../ui/said.js';
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('../pkg/copartition.js').SaidWhy} Why */
+/** @typedef {import('../ui/said.js').Text} Text */
 
-/** What the strip drops, in turn, while its line is too long. A Kafka key is shortened once the functions are gone. */
-const OMISSIONS = ['', 'hashes', 'hashes functions', 'hashes functions steps'];
+/** What the strip drops, in turn, while its line is too long, and the fewest columns to which it then shortens a key. */
+const STAGES = [
+  { omits: '', kafka: Infinity, redis: 24 },
+  { omits: 'hashes', kafka: Infinity, redis: 24 },
+  { omits: 'hashes functions', kafka: 14, redis: 24 },
+  { omits: 'hashes functions steps', kafka: 4, redis: 5 },
+];
 
-/** A shortened key keeps its last characters, where ids differ. why.css keeps as many of its first. */
-const KEY_TAIL = 4;
-/** Only a Redis key with more characters is shortened; why.css has the same width. */
-const SHORTEST_NAME = 24;
+/** The usual width of a monospace character, in em. */
+const COLUMN_WIDTH = 0.6;
 
 const arrow = () => el('i', { class: 'arrow', 'aria-hidden': 'true' }, '→');
 
@@ -28,29 +32,13 @@ const joined = (items, words) => items.flatMap((item, index) => (index > 0 ? [an
 /** @param {string} topic */
 const topicNodes = (topic) => (topic ? [badge(topic), el('span', { class: 'hidden' }, ` ${topic} `)] : []);
 
-/** A key with a hash tag has three parts, of which the tag shrinks last. @param {import('../ui/said.js').Text} key */
-function keyNode(key) {
-  const [piece] = key;
-  if (typeof piece !== 'object' || !('hashed' in piece)) {
-    const characters = [...plain(key)];
-    if (characters.length <= 2 * KEY_TAIL + 1) return el('span', { class: 'why-key' }, ...nodes(key));
-    const parts = [characters.slice(0, -KEY_TAIL), characters.slice(-KEY_TAIL)];
-    return el('bdi', { class: 'key why-long' }, ...parts.map((part) => el('span', {}, part.join(''))));
-  }
-  if (piece.before === '')
-    return el('span', { class: 'why-key', 'data-long': piece.hashed.length > SHORTEST_NAME }, ...nodes(key));
-  const [before, after] = [piece.before.slice(0, -1), piece.after.slice(1)].map((text) => el('span', {}, text));
-  const node = el(
-    'bdi',
-    { class: 'key why-tagged' },
-    before,
-    '{',
-    el('span', { class: 'hashed' }, piece.hashed),
-    '}',
-    after,
-  );
-  node.style.setProperty('--least', `${Math.min(plain(key).length, SHORTEST_NAME)}ch`);
-  return node;
+/** A screen reader gets the whole key. @param {Text} whole @param {Text} shown */
+function keyNodes(whole, shown) {
+  const isShortened = plain(shown) !== plain(whole);
+  const node = el('span', { class: 'why-key', 'aria-hidden': isShortened ? 'true' : null }, ...nodes(shown));
+  if (!isShortened) return [node];
+  node.firstElementChild?.setAttribute('title', plain(whole));
+  return [node, el('span', { class: 'hidden' }, plain(whole))];
 }
 
 /** The step to a slot is the same for every key, so it goes with the hash. @param {string} step @param {string} unit @param {string} result */
@@ -59,9 +47,12 @@ function lastStep(step, unit, result) {
   return [el('span', { class: result ? 'last-step' : null }, ...text)];
 }
 
-/** The topic's letter leads a branch of its own, and otherwise each end. @param {Why['branches'][number]} branch @param {boolean} isFork @param {Words} words */
-function branchNodes({ keys, function: name, hash, ends }, isFork, words) {
-  const keyNodes = keys.map((key) => [keyNode(key)]);
+/**
+ * The topic's letter leads a branch of its own, and otherwise each end.
+ * @param {Why['branches'][number]} branch @param {Text[]} shownKeys @param {boolean} isFork @param {Words} words
+ */
+function branchNodes({ keys, function: name, hash, ends }, shownKeys, isFork, words) {
+  const names = keys.map((key, index) => keyNodes(key, shownKeys[index]));
   const step = (/** @type {string} */ kind, /** @type {string} */ text) =>
     text ? [el('span', { class: kind }, ' ', el(kind === 'hash' ? 'code' : 'span', {}, text), ' ', arrow())] : [];
   const endNodes = ends.map(({ topic, step, unit, result }) => [
@@ -69,7 +60,7 @@ function branchNodes({ keys, function: name, hash, ends }, isFork, words) {
     el('span', { class: 'end' }, ...lastStep(step, unit, result), el('b', {}, result)),
   ]);
   return [
-    ...joined(keyNodes, words),
+    ...joined(names, words),
     ...(keys.length > 0 ? [arrow()] : []),
     ...(isFork ? topicNodes(ends[0].topic) : []),
     ...step('function', name),
@@ -88,15 +79,19 @@ export class WhyStrip {
   #title = el('b', { class: 'why-title' });
   #steps = el('p', { class: 'why-steps' });
   #trace;
+  #context;
   /** @type {Now | null} */
   #now = null;
   /** The widths and content that were last fitted. */
   #fitted = '';
+  /** The room for each key; `undefined` if they are whole. @type {number | undefined} */
+  #keyColumns;
   /** The id of the key that it follows. @type {number | null} */
   key = null;
 
   /** @param {import('../element/controller.js').Context} context @param {(panel: string) => void} openPanel */
-  constructor({ actions, signal }, openPanel) {
+  constructor(context, openPanel) {
+    const { actions, signal } = (this.#context = context);
     const openTrace = () => {
       const { settings, link } = /** @type {Now} */ (this.#now).report;
       const view = settings.panel === 'redis' ? 'slot' : 'hash';
@@ -106,36 +101,72 @@ export class WhyStrip {
     };
     this.#trace = button('link', 'trace', openTrace, signal);
     this.element = el('div', { class: 'why', role: 'group', hidden: true }, this.#title, this.#steps, this.#trace);
-    const resized = new ResizeObserver(() => this.#fit());
+    const resized = new ResizeObserver(() => {
+      const now = this.#now;
+      const why = now && context.charts.explain(now);
+      if (why) this.#fit(why, now);
+    });
     resized.observe(this.element);
     // The title's width changes with the font and the letter spacing.
     resized.observe(this.#title);
     signal.addEventListener('abort', () => resized.disconnect());
   }
 
-  /** @param {Why | null} why @param {Now} now */
-  update(why, now) {
+  /** @param {Now} now */
+  update(now) {
     const { words } = (this.#now = now);
+    const why = this.#context.charts.explain(now);
     this.key = why?.key ?? null;
     this.element.hidden = !why;
     if (!why) return;
-    const branches = why.branches.map((branch) => branchNodes(branch, why.branches.length > 1, words));
     patch(this.#title, [words.text('strip.title')]);
-    patch(this.#steps, branches.length > 0 ? joined(branches, words) : [words.text('strip.empty')]);
     patch(this.#trace, [el('span', {}, words.text('tabs.trace')), sign('right')]);
     setAttribute(this.element, 'aria-label', words.text('strip.title'));
     setAttribute(this.element, 'data-tone', why.tone);
     this.#trace.hidden = !now.can.allPanels || !canTrace(why, now);
-    this.#fit();
+    this.#fit(why, now);
   }
 
-  #fit() {
-    const wanted = `${this.#steps.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
-    if (wanted === this.#fitted) return;
-    this.#fitted = wanted;
-    for (const omitted of OMISSIONS) {
-      setAttribute(this.#steps, 'data-omits', omitted);
-      if (this.#steps.scrollWidth <= this.#steps.clientWidth) return;
+  /** @param {Why} why @param {Now} now @param {number} [keyColumns] */
+  #render(why, now, keyColumns) {
+    this.#keyColumns = keyColumns;
+    const { words } = now;
+    const shown = (keyColumns && this.#context.charts.explain(now, keyColumns)) || why;
+    const isFork = why.branches.length > 1;
+    const branches = why.branches.map((branch, index) =>
+      branchNodes(branch, shown.branches[index].keys, isFork, words),
+    );
+    patch(this.#steps, branches.length > 0 ? joined(branches, words) : [words.text('strip.empty')]);
+  }
+
+  /** Renders as much as fits on one line. @param {Why} why @param {Now} now */
+  #fit(why, now) {
+    // A shortened key also depends on the other keys, so it can change while `why` stays.
+    this.#render(why, now, this.#keyColumns);
+    const layout = () => `${this.#steps.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
+    if (layout() === this.#fitted) return;
+    for (const { omits, kafka, redis } of STAGES) {
+      setAttribute(this.#steps, 'data-omits', omits);
+      if (this.#keyColumns) this.#render(why, now);
+      if (this.#overflow > 0) this.#shortenKeys(why, now, now.report.settings.panel === 'redis' ? redis : kafka);
+      if (this.#overflow === 0) break;
     }
+    this.#fitted = layout();
+  }
+
+  /** Shortens the keys until the line fits, or they have `minColumns`. @param {Why} why @param {Now} now @param {number} minColumns */
+  #shortenKeys(why, now, minColumns) {
+    const column = COLUMN_WIDTH * parseFloat(getComputedStyle(this.#steps).fontSize);
+    const widths = [...this.#steps.querySelectorAll('.why-key')].map((key) => key.clientWidth);
+    let columns = Math.round(Math.max(...widths) / column);
+    while (columns > minColumns && this.#overflow > 0) {
+      columns = Math.max(minColumns, columns - Math.ceil(this.#overflow / column / widths.length));
+      this.#render(why, now, columns);
+    }
+  }
+
+  /** The pixels by which the line is too long. */
+  get #overflow() {
+    return this.#steps.scrollWidth - this.#steps.clientWidth;
   }
 }

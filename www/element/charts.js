@@ -52,13 +52,16 @@ export class Charts {
     return store.can.keyList ? (ofRows ?? height) : Math.min(ofRows ?? height, height);
   }
 
-  /** The why strip, whose key the charts then highlight; `null` if the view has none. @param {import('./now.js').Now} now */
-  explain({ said, preview }) {
+  /**
+   * The why strip, whose key the charts then highlight; `null` if the view has none.
+   * @param {import('./now.js').Now} now @param {number} [keyColumns] shortens its keys
+   */
+  explain({ said, preview }, keyColumns) {
     const { session, store, pointer } = this.#context;
     const pinned = pointer.pinnedIn(session.report);
     const selected = keyOf(pointer.hovered) ?? keyOf(pinned);
     const hasStrip = said.charts.length > 0 && !preview;
-    const why = hasStrip ? session.view?.why(session.speech.language, store.draft, selected) : undefined;
+    const why = hasStrip ? session.view?.why(session.speech.language, store.draft, selected, keyColumns) : undefined;
     this.#explained = (pointer.hovered ?? pinned) === null ? (why?.key ?? undefined) : undefined;
     return why ?? null;
   }

@@ -5,7 +5,7 @@ use alloc::string::String;
 use crate::{
     chart::{geometry::Point, pen::Pen, scene::Font},
     report::redis::{Block, Member, RedisKey},
-    text::{distinct, shorten::columns, tagged},
+    text::{shorten::columns, tagged},
 };
 
 /// The columns of the longest name. Each has room for braces, so that the axis stays in place when hash tags are toggled.
@@ -19,13 +19,7 @@ pub(super) fn widest(blocks: &[Block], is_one_row: bool) -> usize {
 
 /// The text before, in and after a key's hashed part, in `available` columns. It differs from the `others`.
 pub(super) fn fit(key: &RedisKey, others: &[&str], available: usize) -> [String; 3] {
-    let whole = key.name();
-    if columns(&whole) <= available {
-        return [&key.before, &key.hashed, &key.after].map(String::clone);
-    }
-    let parts = tagged::parts(&whole, others, available).filter(|_| !key.before.is_empty());
-    parts
-        .unwrap_or_else(|| [String::new(), distinct::shorten(&whole, others.iter().copied(), available), String::new()])
+    tagged::fit([&key.before, &key.hashed, &key.after], others, available)
 }
 
 /// Writes a name with its hashed part underlined. A hash tag is also bold.

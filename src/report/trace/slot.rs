@@ -64,13 +64,6 @@ pub(super) fn report(scenario: &Scenario, placements: &Placements, key: &[u8], c
     SlotTrace { traced: slot_key(&name, cluster), states: own, compared: other.map(|other| slot_key(&other, cluster)) }
 }
 
-/// A Redis key's parts and slot, and the checksum that is divided.
-#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
-pub(in crate::report) fn of_name(name: &[u8], cluster: &RedisReport) -> (SlotKey, u32) {
-    let checksum = states(name, 0).iter().find(|state| state.step == HashStep::Hash).map_or(0, |state| state.value);
-    (slot_key(name, cluster), checksum)
-}
-
 fn slot_key(key: &[u8], cluster: &RedisReport) -> SlotKey {
     let (hashed, slot) = (redis::hashed_range(key), redis::slot(key).get());
     let master = cluster

@@ -112,3 +112,30 @@ fn a_renamed_key_is_hashed_under_its_new_name() {
     assert_eq!(why.branches[0].keys[0].plain(), "user:{1}:cart");
     assert_eq!(why.branches[0].ends[0].result, report.redis.rows[0].keys[0].slot.to_string());
 }
+
+#[test]
+fn a_shortened_key_keeps_what_tells_it_from_the_listed_keys() {
+    let shortened = |fields: &str, max_columns| {
+        let (report, mut why) = evaluate(&format!("v1:{fields}"), "", Some(0));
+        why.shorten_keys(&report, max_columns);
+        why.branches.iter().flat_map(|branch| &branch.keys).map(Text::plain).collect::<Vec<_>>()
+    };
+    let rows = [4821, 7305].map(|id| format!("production:eu-west:merchant:{id}:settlements:pending-review")).join(";");
+    for fields in ["panel=mapping", "panel=redis&topics=1"] {
+        assert_eq!(shortened(&format!("{fields}&rows={rows}"), 20), ["…merchant:4821:sett…"], "{fields}");
+    }
+    assert_eq!(
+        shortened("panel=redis&topics=1&rows=app:session:{u17}:cart;app:session:{u17}:name", 11),
+        ["…{u17}:cart"]
+    );
+    assert_eq!(shortened("rows=maple;birch", 5), ["maple"]);
+}
+
+#[test]
+fn a_long_redis_key_is_whole() {
+    let part = "settlement:".repeat(7);
+    for key in [format!("{part}17"), format!("a:{part}{{{part}17}}:{part}z")] {
+        let line = line(&format!("v1:panel=redis&topics=1&rows={key}"), "", Some(0));
+        assert!(line.starts_with(&format!("{key} CRC16")), "{line}");
+    }
+}

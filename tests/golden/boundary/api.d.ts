@@ -160,7 +160,7 @@ export class View {
     usualValues(language: Language, field: string): string[];
     valueName(language: Language, field: string, value: string): string;
     ways(language: Language, after: View): Way[];
-    why(language: Language, draft: string, key?: number | null): SaidWhy | undefined;
+    why(language: Language, draft: string, key?: number | null, key_columns?: number | null): SaidWhy | undefined;
     readonly chartsCommand: boolean;
     readonly leastHotSalt: number | undefined;
     readonly maxSaltBuckets: number;
