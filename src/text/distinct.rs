@@ -20,17 +20,22 @@ pub(crate) fn label<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, m
     Lookalikes::new(name, others).with_one_ellipsis(max_columns, MIN_KEPT)
 }
 
+/// Like `label`, but a name that differs only in its middle gets a second ellipsis before it is left out.
+#[cfg(feature = "chart")]
+pub(crate) fn excerpt<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> Option<String> {
+    if columns(name) <= max_columns {
+        return Some(name.into());
+    }
+    Lookalikes::new(name, others).with_fewest_ellipses(max_columns, MIN_KEPT)
+}
+
 /// Like `label`, for a name that cannot be left out. With little room, it keeps fewer characters, or only its differing middle.
 pub(crate) fn shorten<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> String {
     if columns(name) <= max_columns {
         return name.into();
     }
     let lookalikes = Lookalikes::new(name, others);
-    lookalikes.with_one_ellipsis(max_columns, 0).unwrap_or_else(|| {
-        let middle = lookalikes.differing_middle(max_columns);
-        let mut labels = [middle.clone()].into_iter().chain(lookalikes.middles_with_end(max_columns));
-        labels.find(|label| !lookalikes.overlaps.iter().any(|other| could_be(label, other.name))).unwrap_or(middle)
-    })
+    lookalikes.with_fewest_ellipses(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
 }
 
 /// Whether a label could stand for a name, with any text in place of each `…`.
@@ -65,6 +70,16 @@ impl<'a> Lookalikes<'a> {
             suffix: name.bytes().rev().zip(other.bytes().rev()).take_while(|(a, b)| a == b).count(),
         };
         Self { name, overlaps: others.into_iter().filter(|other| *other != name).map(overlap).collect() }
+    }
+
+    /// A distinct label that keeps `min_kept` characters, with one ellipsis or else with two.
+    fn with_fewest_ellipses(&self, max_columns: usize, min_kept: usize) -> Option<String> {
+        self.with_one_ellipsis(max_columns, min_kept).or_else(|| {
+            let labels = [self.differing_middle(max_columns)].into_iter().chain(self.middles_with_end(max_columns));
+            labels
+                .filter(|label| label.chars().filter(|character| *character != '…').count() >= min_kept)
+                .find(|label| !self.overlaps.iter().any(|other| could_be(label, other.name)))
+        })
     }
 
     /// The first gap that fits, keeps `min_kept` characters and leaves the name distinct. Whole words are preferred.
@@ -169,7 +184,7 @@ fn tail_start(text: &str, max_columns: usize) -> usize {
 mod tests {
     use alloc::{string::String, vec::Vec};
 
-    use super::{columns, could_be, label, shorten};
+    use super::{columns, could_be, excerpt, label, shorten};
 
     fn labels(names: &[&str], max_columns: usize) -> Vec<String> {
         names.iter().map(|name| label(name, names.iter().copied(), max_columns).unwrap_or_default()).collect()
@@ -217,7 +232,8 @@ mod tests {
             for name in &names {
                 let short = shorten(name, names.iter().copied(), max_columns);
                 assert!(columns(&short) <= max_columns && could_be(&short, name), "{name} became {short}");
-                if let Some(label) = label(name, names.iter().copied(), max_columns).filter(|label| label != name) {
+                let labels = [label, excerpt].map(|shorten| shorten(name, names.iter().copied(), max_columns));
+                for label in labels.into_iter().flatten().filter(|label| label != name) {
                     assert!(columns(&label) <= max_columns && label.chars().count() > 8, "{name} became {label}");
                     assert!(names.iter().all(|other| could_be(&label, other) == (other == name)), "{label}");
                 }

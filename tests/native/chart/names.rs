@@ -74,6 +74,20 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
     with_room.collect()
 }
 
+#[test]
+fn mapping_on_a_phone_names_keys_that_differ_in_their_middle() {
+    let keys = [("nord", 'A'), ("sued", 'B'), ("west", 'A'), ("nord", 'B'), ("sued", 'A')]
+        .map(|(place, phase)| format!("meter-reading/substation-hamburg-{place}/transformer-T14/phase-{phase}"));
+    for topics in ["topics=2&join=keyed", "topics=1"] {
+        let report = reported(&format!("v1:origin=own&{topics}"), Some(&keys.join("\n")));
+        let labels = key_labels(Chart::Mapping, &report, &Told("height=300").look(Chart::Mapping, 358.0));
+        for key in &keys {
+            let names_only_it = |label: &String| keys.iter().all(|other| could_be(label, other) == (other == key));
+            assert!(labels.iter().any(names_only_it), "{key} with {topics}: {labels:?}");
+        }
+    }
+}
+
 proptest! {
     #![proptest_config(seeded())]
 
