@@ -219,3 +219,12 @@ test('a partition that is selected in Mapping leaves the sentence of Redis alone
   await page.getByRole('tab', { name: 'Redis' }).click();
   await expect(sentence(page)).toContainText('An even share is');
 });
+
+test('a link opens with the guessed tag of a long key in sight on a phone', async ({ page }) => {
+  const keys = [4821, 4858].flatMap((id) =>
+    ['invoices', 'payouts'].map((kind) => `production:eu-west:merchant:${id}:settlements:${kind}`),
+  );
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, `v1:origin=own&topics=1&panel=redis&rows=${keys.join(';')}`, false);
+  await expect(familyPart(page, '4821')).toBeInViewport({ ratio: 0.95 });
+});

@@ -37,6 +37,8 @@ function chipNodes({ separator, text, isChosen, isTagged, button }, index, chips
 /** A row of chips that is one tab stop. */
 export class Chips {
   element = el('span', { class: 'key-parts key', role: 'group', dir: 'ltr' });
+  /** The focused or chosen button. @type {HTMLElement | undefined} */
+  #entry;
 
   /** @param {(value: string | undefined) => void} press gets a button's `data-value` @param {AbortSignal} signal */
   constructor(press, signal) {
@@ -44,6 +46,9 @@ export class Chips {
       target instanceof HTMLButtonElement && press(target.dataset.value);
     this.element.addEventListener('click', click, { signal });
     oneStop(this.element, signal);
+    const resized = new ResizeObserver(() => this.#revealEntry());
+    resized.observe(this.element);
+    signal.addEventListener('abort', () => resized.disconnect());
   }
 
   /** @param {Chip[]} chips @param {string} label */
@@ -53,14 +58,15 @@ export class Chips {
     const before = this.element.textContent;
     patch(this.element, chips.flatMap(chipNodes));
     const buttons = [...this.element.querySelectorAll('button')];
-    const [entry] = [':focus', '[data-chosen]'].flatMap((state) => buttons.filter((button) => button.matches(state)));
-    enterAt(buttons, entry);
-    if (entry && this.element.textContent !== before) this.#reveal(entry);
+    [this.#entry] = [':focus', '[data-chosen]'].flatMap((state) => buttons.filter((button) => button.matches(state)));
+    enterAt(buttons, this.#entry);
+    if (this.element.textContent !== before) this.#revealEntry();
   }
 
-  /** The parts of a long key scroll. @param {Element} chip */
-  #reveal(chip) {
-    const [row, own] = [this.element, chip].map((one) => one.getBoundingClientRect());
+  /** The parts of a long key scroll. */
+  #revealEntry() {
+    if (!this.#entry) return;
+    const [row, own] = [this.element, this.#entry].map((one) => one.getBoundingClientRect());
     this.element.scrollLeft += Math.max(own.right - row.right, 0) + Math.min(own.left - row.left, 0);
   }
 }
