@@ -174,7 +174,7 @@ The first click on Load takes ${number(paints.site.press)} ms. The essay's cumul
 
 ## Charts
 
-Charts are redrawn and painted from precomputed data at 1200 × 600 pixels, without animation. Both bar charts show two topics; Copartition stacks each bar by key and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
+Charts are redrawn and painted from precomputed data at 1200 × 600 pixels, without animation. Both bar charts show two topics; Copartition adds a row for each of the busiest partitions, and groups partitions above 256 bars. The matrix has ${matrix.cells.toLocaleString('en-GB')} non-empty cells.
 
 Over 15 seconds on the phone, Records plays at ${replay.framesPerSecond.toFixed(1)} frames/s. Its longest frame is ${number(replay.longest)} ms, since the report is updated in the pause between steps.
 
