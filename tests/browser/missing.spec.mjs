@@ -83,7 +83,11 @@ test("another link, or the network, is another try", { tag: "@full" }, async ({ 
   await page.route("**/*.wasm", ways["is missing"]);
   await page.goto("/");
   await expect(page.locator(".failed")).toBeVisible();
-  await page.evaluate(() => { location.hash = "v1:b=6"; });
+  // The element waits for the network only once this try has failed too.
+  await page.locator("co-partition").evaluate((element) => new Promise((failed) => {
+    element.addEventListener("cp-error", () => failed());
+    location.hash = "v1:b=6";
+  }));
   await expect(page.getByText("of 10 keys")).toBeHidden();
   await page.unroute("**/*.wasm");
   await context.setOffline(true);
