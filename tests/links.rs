@@ -129,6 +129,11 @@ fn links_of_573b8932_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("573b8932", 4);
 }
 
+#[test]
+fn links_of_537aa1f3_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("537aa1f3", 6);
+}
+
 /// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {

@@ -65,6 +65,9 @@ mod signatures_2e7c920;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_3a60301b.rs"]
 mod signatures_3a60301b;
+#[cfg(all(feature = "data", feature = "say"))]
+#[path = "programs/signatures_537aa1f3.rs"]
+mod signatures_537aa1f3;
 #[cfg(feature = "data")]
 #[path = "programs/signatures_573b8932.rs"]
 mod signatures_573b8932;

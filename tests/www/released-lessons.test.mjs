@@ -161,3 +161,31 @@ test('a link of 573b8932 keeps its steps, in its order', () => {
     assert.deepEqual([course.route, place.step], [route, route[1]]);
   }
 });
+
+test('a link of 537aa1f3 opens its task with its values', () => {
+  const { steps } = english.courses.get('partitions');
+  for (const [number, values] of [
+    [3, ['BBCA']],
+    [4, ['8', '12']],
+    [5, ['confluent-kafka-python/librdkafka-fnv1a-random']],
+    [7, ['order']],
+    [9, ['sticky']],
+    [10, ['7']],
+    [12, ['market']],
+  ]) {
+    const link = `v1:lesson=partitions&lesson.step=${number}&lesson.page=task&lesson.values=${encodeURIComponent(values.join('\n'))}`;
+    assert.deepEqual([placeIn(link).page, placeIn(link).guess], ['task', 0]);
+    assert.deepEqual(english.open(steps[number - 1], link).attempt.values, values, link);
+  }
+  assert.equal(placeIn('v1:lesson=partitions&lesson.step=4&lesson.page=solution').page, 'solution');
+});
+
+test('a lesson of 537aa1f3 keeps its task, which the value of its fix solves', async () => {
+  const fix = { text: 'Use 12 in both.', change: 1, task: 'Make all keys match.' };
+  const file = JSON.stringify({ steps: [{ link: 'v1:a=12&b=8', question: 'How many?', changes: ['b=12'], fix }] });
+  const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+  assert.deepEqual(steps[0].fix, fix);
+  const attempt = (value) => english.open(steps[0], `v1:lesson.page=task&lesson.values=${value}`).attempt;
+  assert.equal(attempt('').task.question, fix.task);
+  assert.deepEqual([attempt('').isSolved, attempt('9').isSolved, attempt('12').isSolved], [false, false, true]);
+});
