@@ -33,7 +33,7 @@ pub mod keyed;
 mod later;
 pub(crate) mod layout;
 pub mod link;
-mod literal;
+pub(crate) mod literal;
 pub(crate) mod pattern;
 pub mod plan;
 pub mod preset;

@@ -276,7 +276,10 @@ fn the_contract_lists_the_fields_of_the_code() {
     let known = blocks(&text).into_iter().map(|(link, _)| link.to_owned()).filter(|link| is_readable(link));
     let presets = preset::ALL.iter().map(|preset| preset.link.to_owned());
     let mut written = BTreeSet::new();
-    for link in golden.chain(known).chain(presets) {
+    // Only a long list has `redis.typed`.
+    let long_list: String = (0..50).map(|id| format!("{id};")).collect();
+    let typed = format!("v1:redis.keys=auto&redis.typed=user:7&rows={long_list}user:7");
+    for link in golden.chain(known).chain(presets).chain([typed]) {
         let canonical = link::write(&link::read(&link, None).0).0;
         let parts = canonical.strip_prefix("v1:").unwrap().split('&').filter(|part| !part.is_empty());
         written.extend(parts.map(|part| part.split_once('=').unwrap().0.to_owned()));

@@ -61,6 +61,7 @@ Common fields:
   story=resize        With panel=records, replay a resize instead of a join
   lookup=STORE        The join's store: consumer (default), partition or global
   redis.keys=literal  Hash the keys as they are, for panel=redis
+  redis.keys=auto     The same, but put an id such as alice behind two prefixes
   redis.tags=on|off   Try such keys with or without hash tags
   redis.part=PART     The part in braces: id, id1, tag, last or a position
 

@@ -6,7 +6,7 @@ use crate::report::simple_chart::SimpleChart;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Drawing {
     Full(Chart),
-    /// Mapping, Matrix or Load as a companion beside another chart.
+    /// Mapping, Matrix, Load or Slots as a companion beside another chart.
     #[cfg_attr(not(any(test, feature = "svg")), expect(dead_code))]
     Small(Chart),
     #[cfg_attr(not(feature = "svg"), expect(dead_code))]
@@ -35,7 +35,7 @@ impl Drawing {
             return count.parse().ok().map(Self::Salt);
         }
         if let Some(id) = id.strip_suffix("-small") {
-            return [Chart::Mapping, Chart::Matrix, Chart::Load]
+            return [Chart::Mapping, Chart::Matrix, Chart::Load, Chart::Slots]
                 .into_iter()
                 .find(|chart| chart.id() == id)
                 .map(Self::Small);

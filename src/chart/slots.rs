@@ -16,6 +16,7 @@ mod names;
 pub(super) mod pairs;
 mod rows;
 mod selection;
+pub(super) mod small;
 
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) use layout::full_height;

@@ -2,7 +2,8 @@
 //!
 //! Each *input key*, such as `BBCA`, gives one Redis key per key pattern, such as `market:BBCA` and `notif:BBCA`. These are *related*
 //! keys, and a multi-key command on them fails with `CROSSSLOT` if they are *split* over several slots.
-//! [Literal keys](Scenario::has_literal_keys) are hashed as typed, without a pattern, so they have no related keys.
+//! [Literal keys](Scenario::has_literal_keys) are hashed as typed, without a pattern, so they have no related keys. Under
+//! `redis.keys=auto`, keys are literal, except those that are read as *ids*.
 //!
 //! The public types call the Redis keys of one input key a *pair*, since there are usually two patterns.
 //!
@@ -25,6 +26,8 @@ use crate::{
     scenario::{PLACEHOLDER, Redis, Scenario},
 };
 
+#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+pub(crate) mod beside;
 mod blocks;
 mod command;
 mod counter;
@@ -32,11 +35,14 @@ mod difference;
 #[cfg(feature = "say")]
 mod example;
 mod families;
+mod ids;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(super) mod list;
 mod load;
+mod naming;
 #[cfg(feature = "say")]
 mod prefixes;
+pub(crate) mod reading;
 mod slots;
 mod tagging;
 mod tags;
@@ -52,9 +58,10 @@ pub(crate) use example::Example;
 pub(crate) use families::Reason as FamilyReason;
 pub(crate) use families::{Flaw as TagFlaw, Objection};
 pub use load::{MasterRow, SlotRow, TagRow};
+pub(super) use naming::Naming;
 use slots::{SlotTable, SlotsByStrategy, Tagging};
-pub(crate) use tagging::Replay;
 pub use tagging::{FamilyChoice, FamilyPart, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
+pub(crate) use tagging::{IdReport, Replay};
 use tagging::{Rename, WhatIf};
 pub use tags::HotTag;
 
@@ -172,8 +179,12 @@ pub(super) fn report(
 ) -> Resumable<(RedisReport, Vec<Option<f64>>)> {
     // For literal keys, these settings have a single pattern that adds nothing.
     let redis = &*scenario.effective_redis();
+    let cluster = redis.cluster();
+    let owners = Owners(cluster.owners());
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
     let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
+    let naming = Naming::with(scenario, what_if.as_ref().and_then(|what_if| what_if.names.clone()), rename);
+    let row_of = |key: &Placed| naming.row(&owners, key.id, [key.key, key.key_b]);
     let as_given = match placements.filter(|_| what_if.is_none()) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
@@ -181,8 +192,6 @@ pub(super) fn report(
     let by_strategy = what_if.as_ref().map_or(&*as_given, WhatIf::slots);
     let as_typed = what_if.as_ref().map_or(by_strategy, WhatIf::slots_today);
     let current = by_strategy.table(Tagging::current(redis));
-    let cluster = redis.cluster();
-    let owners = Owners(cluster.owners());
     let mut same_master_only = 0;
     let mut example = None;
     if let Some(placements) = placements {
@@ -202,22 +211,31 @@ pub(super) fn report(
     let is_always_split = input_keys > 0 && current.load.input_keys_in_one_slot == 0;
     // Literal keys have no related keys, so there is no default `MGET` for them.
     let command_example = if scenario.has_literal_keys() { None } else { example.as_ref() };
+    let [together_plain, together_tagged] = match &naming.names {
+        Some(names) => names.split_ids.map(|split| input_keys - split),
+        None => [&by_strategy.no_tag, &by_strategy.whole_key].map(|table| table.load.input_keys_in_one_slot),
+    };
+    let has_tagged_keys = if naming.names.is_some() { *rename != Rename::Keep } else { redis.tags };
+    let key_of = |row: u32| match &what_if {
+        Some(what_if) => what_if.new_name(row),
+        None => Some(placements?.get(row)?.key.into()),
+    };
     let report = RedisReport {
         pairs: input_keys,
-        together: current.load.input_keys_in_one_slot,
-        together_plain: by_strategy.no_tag.load.input_keys_in_one_slot,
-        together_tagged: by_strategy.whole_key.load.input_keys_in_one_slot,
+        together: if has_tagged_keys { together_tagged } else { together_plain },
+        together_plain,
+        together_tagged,
         same_master_only,
         never: is_always_split && is_untagged,
         xor: if is_untagged { current.xor.constant() } else { None },
         fix: tagged_mget(redis, &keys_ranked(0..FIX_CANDIDATES)),
         more: unlisted_keys,
-        rows: keys_ranked(page).iter().map(|key| input_key_row(redis, &owners, key, rename)).collect(),
+        rows: keys_ranked(page).iter().map(row_of).collect(),
         drawn: charted_keys,
-        spoken: example.as_ref().map(|key| input_key_row(redis, &owners, key, rename)),
+        spoken: example.as_ref().map(row_of),
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),
         masters: current.load.master_rows(&cluster, &owners),
-        slots: placements.map(|placements| current.load.busiest_slots(&owners, placements, rename)).unwrap_or_default(),
+        slots: placements.map(|_| current.load.busiest_slots(&owners, &key_of)).unwrap_or_default(),
         tags: by_strategy.strategies(&current.load, &cluster, &owners, placements),
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
@@ -236,6 +254,7 @@ pub(super) fn report(
         tagging: what_if
             .as_ref()
             .zip(placements)
+            .filter(|_| scenario.lists_literal_keys())
             .map(|(what_if, placements)| Box::new(what_if.report(scenario, &owners, placements.pinned_row))),
     };
     Ok((report, as_typed.no_tag.load.master_rows(&cluster, &owners).iter().map(|row| row.share).collect()))
@@ -335,7 +354,7 @@ fn default_example_key<'a>(
     static EXAMPLE: Job<KeySettings, Search> = Job::with_cache_size(2);
     let Placements { rows, budget, keys: input_keys, .. } = *placements;
     let heaviest_first = rows.by_weight();
-    let wants_split_keys = table.load.input_keys_in_one_slot != input_keys;
+    let wants_split_keys = redis.patterns().count() > 1 && table.load.input_keys_in_one_slot != input_keys;
     let is_example = |rank: usize| {
         let Some(key) = placements.get(heaviest_first[rank]) else { return false };
         let is_split = !RelatedKeys::new(redis, &key, Tagging::current(redis)).is_in_one_slot();
@@ -355,16 +374,28 @@ fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, ren
 }
 
 impl RedisReport {
-    /// The row that a key would have among the scenario's. One that starts with a pattern's prefix is complete.
+    /// The row that the reader's key would have among the scenario's. One that starts with a pattern's prefix is complete.
     pub(super) fn row_of(&self, scenario: &Scenario, id: u32, key: &[u8]) -> RedisRow {
-        let redis = scenario.effective_redis();
+        let (naming, owners) = (Naming::new(scenario, self), Owners(scenario.redis.cluster().owners()));
         let has_prefix = |pattern: &str| {
             let prefix = pattern.split(PLACEHOLDER).next().unwrap_or_default().trim_end_matches('{');
             !prefix.is_empty() && key.starts_with(prefix.as_bytes())
         };
-        let redis = &if redis.patterns().any(has_prefix) { redis.for_literal_keys() } else { redis.into_owned() };
-        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
-        row(redis, &Owners(redis.cluster().owners()), id, [key; 2], rename)
+        if naming.redis.patterns().any(has_prefix) {
+            return naming::row(&naming.redis.for_literal_keys(), &owners, id, [key; 2], &[key.into()]);
+        }
+        let in_group = self.tagging.as_ref().and_then(|tagging| Some(tagging.reader_key.as_ref()?.names.clone()));
+        naming::row(&naming.redis, &owners, id, [key; 2], &in_group.unwrap_or_else(|| naming.of_new(key)))
+    }
+
+    /// The keys that are read as ids, if there are any.
+    pub(crate) fn ids(&self) -> Option<&IdReport> {
+        self.tagging.as_ref()?.ids.as_ref()
+    }
+
+    /// The number of literal keys, of which an id has several.
+    pub(crate) fn literal_keys(&self) -> u32 {
+        self.ids().map_or(self.input_keys(), |ids| ids.keys)
     }
 
     /// The hash-tag what-if, if it renames any key.
@@ -396,7 +427,7 @@ impl RedisReport {
 
     /// Whether there are so few Redis keys that the text and the chart count them, instead of giving shares.
     pub(crate) fn is_small(&self) -> bool {
-        self.input_keys() <= SMALL_LIST && self.placed_keys() <= SMALL_LIST
+        self.input_keys() <= SMALL_LIST && (self.placed_keys() <= SMALL_LIST || self.ids().is_some())
     }
 
     /// Whether the keys are too few to overload anything. One slot for all of them is what a hash tag is for.
@@ -407,23 +438,14 @@ impl RedisReport {
     /// Adds these keys to `rows`, unless the section lists no keys or all of them.
     #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
     pub(super) fn list(&mut self, scenario: &Scenario, keys: &[Placed]) {
-        let redis = &*scenario.effective_redis();
-        let owners = Owners(redis.cluster().owners());
-        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
-        for key in keys {
-            if self.more > 0 && self.rows.iter().all(|row| row.id != key.id) {
-                self.rows.push(input_key_row(redis, &owners, key, rename));
-                self.more -= 1;
-            }
+        let mut unlisted = keys.iter().filter(|key| self.rows.iter().all(|row| row.id != key.id)).peekable();
+        if self.more == 0 || unlisted.peek().is_none() {
+            return;
         }
-    }
-
-    /// The Redis keys that the chart has for a key of topics A and B: in each pattern, and renamed.
-    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
-    pub(super) fn names_of(&self, scenario: &Scenario, key: [&[u8]; 2]) -> Vec<Vec<u8>> {
-        let redis = &*scenario.effective_redis();
-        let rename = self.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
-        RelatedKeys::of(redis, key, Tagging::current(redis)).keys.iter().map(|name| rename.apply(name).into()).collect()
+        let (naming, owners) = (Naming::new(scenario, self), Owners(scenario.redis.cluster().owners()));
+        let rows: Vec<_> = unlisted.map(|key| naming.row(&owners, key.id, [key.key, key.key_b])).collect();
+        self.more -= rows.len() as u32;
+        self.rows.extend(rows);
     }
 
     /// The busiest master's share of the load without hash tags, and with each key as its tag.
@@ -433,7 +455,7 @@ impl RedisReport {
     }
 
     /// The busiest master's index and its share of the load.
-    fn busiest(&self) -> Option<(u16, f64)> {
+    pub(crate) fn busiest(&self) -> Option<(u16, f64)> {
         let shares = self.masters.iter().filter_map(|row| Some((row.master, row.share?)));
         shares.max_by(|(_, left), (_, right)| left.total_cmp(right))
     }
@@ -471,27 +493,6 @@ impl Owners {
         let mut masters = slots.iter().map(|slot| self.of(*slot));
         let first = masters.next().flatten();
         first.is_some() && masters.all(|master| master == first)
-    }
-}
-
-/// The report's row for the Redis keys that are built from one input key.
-fn input_key_row(redis: &Redis, owners: &Owners, key: &Placed, rename: &Rename) -> RedisRow {
-    row(redis, owners, key.id, [key.key, key.key_b], rename)
-}
-
-fn row(redis: &Redis, owners: &Owners, id: u32, key: [&[u8]; 2], rename: &Rename) -> RedisRow {
-    let tagging = Tagging::current(redis);
-    let current = RelatedKeys::of(redis, key, tagging);
-    let toggled = RelatedKeys::of(redis, key, tagging.toggled());
-    RedisRow {
-        id,
-        key: label(key[0]),
-        keys: current.keys.iter().map(|key| RedisKey::new(&rename.apply(key), owners)).collect(),
-        other_slots: toggled.slots.iter().map(|slot| slot.get()).collect(),
-        other_keys: toggled.keys.iter().map(|key| label(key)).collect(),
-        other_master: toggled.slots.first().and_then(|slot| owners.of(*slot)),
-        together: current.is_in_one_slot(),
-        one_master: owners.have_one_master(&current.slots),
     }
 }
 

@@ -31,7 +31,8 @@ pub struct Settings {
     pub assumed: Vec<String>,
     /// Whether the keys are an example's rather than the user's: the default ones, those of a [`preset`], or generated.
     pub example_keys: bool,
-    /// Whether the keys are hashed as complete Redis keys, instead of being inserted into `pattern_a` and `pattern_b`.
+    /// Whether the keys are hashed as complete Redis keys, instead of being inserted into `pattern_a` and `pattern_b`. It is also true
+    /// under `redis.keys=auto`, where ids get patterns of their own.
     pub literal_keys: bool,
     /// Whether the user declared that the same keys keep occurring, as tenants do and order ids do not. If false, a list of unique keys is
     /// treated as a sample.
@@ -187,7 +188,7 @@ pub(super) fn report(scenario: &Scenario, link_text: &str, selected_row: Option<
         step: scenario.consumers.step as u32,
         masters: scenario.redis.masters,
         layout: scenario.redis.layout.as_ref().map(layout::write).unwrap_or_default(),
-        tags: redis.tags,
+        tags: scenario.redis_for_ids().map_or(redis.tags, |for_ids| for_ids.tags),
         pattern_a: redis.pattern_a.clone(),
         pattern_b: redis.pattern_b.clone(),
         slots: scenario.view.slots.unwrap_or([0, crate::redis::SLOTS - 1]),

@@ -33,12 +33,21 @@ impl SimpleChart {
 
 /// Whether the Redis panel's answer is about pairs of keys, and not about commands or masters.
 pub(crate) fn is_about_pairs(report: &Report) -> bool {
-    matches!(panel::redis::answer(report), RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots)
-        && has_pairs(report)
+    let is_about_them = match panel::redis::answer(report) {
+        RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots => true,
+        RedisAnswer::GroupsShareSlot | RedisAnswer::GroupsSpanSlots => report.redis.ids().is_some(),
+        _ => false,
+    };
+    is_about_them && has_pairs(report)
 }
 
 fn pairs_overload_master(report: &Report) -> bool {
-    matches!(panel::redis::answer(report), RedisAnswer::PatternsOverloadMaster) && has_pairs(report)
+    let is_overloaded = match panel::redis::answer(report) {
+        RedisAnswer::PatternsOverloadMaster => true,
+        RedisAnswer::LiteralKeys(_) => report.redis.ids().is_some(),
+        _ => false,
+    };
+    is_overloaded && has_pairs(report)
 }
 
 fn has_pairs(report: &Report) -> bool {

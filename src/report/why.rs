@@ -7,7 +7,7 @@ use super::{
     evidence::Weighted,
     label,
     placed::{KEY_COLUMN_A, key_column_b},
-    redis::RedisKey,
+    redis::{Naming, RedisKey},
     trace,
 };
 use crate::{
@@ -51,13 +51,14 @@ impl Report {
     pub(crate) fn why(&self, scenario: &Scenario, line: &[u8], selected: Option<u32>) -> Option<Why> {
         let (typed, _) = rows::read(line);
         if let Some(key) = self.draft(scenario, line).and_then(|_| typed.cell(0, KEY_COLUMN_A)) {
-            return Some(Why { id: None, paths: self.paths(scenario, [Some(key); 2])? });
+            let is_listed = self.keys.rows.iter().any(|row| row.key.as_deref() == Some(&label(key)));
+            return Some(Why { id: None, paths: self.paths(scenario, [Some(key); 2], is_listed)? });
         }
         let weighted = Budget::unlimited(|budget| Weighted::of(scenario, budget));
         let table = &weighted.as_ref().map_or(scenario, |weighted| &weighted.scenario).rows;
         let of_row = |id: u32| {
             let keys = [KEY_COLUMN_A, key_column_b(table)].map(|column| table.cell(id as usize, column));
-            Some(Why { id: Some(id), paths: self.paths(scenario, keys)? })
+            Some(Why { id: Some(id), paths: self.paths(scenario, keys, true)? })
         };
         selected.filter(|id| (*id as usize) < table.len()).and_then(of_row).or_else(|| of_row(self.telling_key()?))
     }
@@ -96,9 +97,10 @@ impl Report {
     }
 
     /// `None` for a null key in Redis, which has none.
-    fn paths(&self, scenario: &Scenario, [key_a, key_b]: [Option<&[u8]>; 2]) -> Option<Paths> {
+    fn paths(&self, scenario: &Scenario, [key_a, key_b]: [Option<&[u8]>; 2], is_listed: bool) -> Option<Paths> {
         if self.panel() == Panel::Redis {
-            let names = self.redis.names_of(scenario, [key_a.or(key_b)?, key_b.or(key_a)?]);
+            let (naming, key) = (Naming::new(scenario, &self.redis), [key_a.or(key_b)?, key_b.or(key_a)?]);
+            let names = if is_listed { naming.of_listed(key) } else { naming.of_new(key[0]) };
             return Some(Paths::to_slots(names.iter().take(MAX_PATHS).map(Vec::as_slice)));
         }
         let path = |((_, topic), key): ((_, &Topic), Option<&[u8]>)| (key.map(label), trace::of_key(topic, key));

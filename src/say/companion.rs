@@ -9,11 +9,11 @@ use serde::Serialize;
 
 use super::{
     Text, Voice,
-    panel::{diagnoses_cluster_output, mapping::bars},
+    panel::{diagnoses_cluster_output, mapping::bars, redis::counts},
 };
 use crate::{
     report::{
-        Origin,
+        Origin, Report,
         dependency::Need,
         panel::{self, load::LoadAnswer},
     },
@@ -35,13 +35,28 @@ pub struct Companion {
     pub chart: &'static str,
     /// Its result, in a few words.
     pub caption: String,
+    /// What the result assumes; may be empty.
+    pub remark: String,
     /// Whether it shows a load that is hot whatever the assumed values are.
     pub is_hot: bool,
+    /// The hash-tag switch of Redis.
+    pub tags: Option<TagSwitch>,
+}
+
+#[derive(Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub struct TagSwitch {
+    /// The link field that it sets.
+    pub field: &'static str,
+    pub is_on: bool,
+    /// Whether it would rename a key.
+    pub has_effect: bool,
 }
 
 impl Companion {
-    /// The companions of the open panel; empty if it has none.
-    pub(crate) fn all(voice: &Voice) -> Vec<Self> {
+    /// The companions of the open panel; empty if it has none. `redis` words the report of the Redis tab.
+    pub(crate) fn all(voice: &Voice, redis: Option<&Voice>) -> Vec<Self> {
         let applies = |panel| panel != Panel::Alignment || !voice.report.is_single();
         let has_companions = matches!(voice.panel, Panel::Mapping | Panel::Alignment | Panel::Load);
         // Mapping and Load are then the same chart, and Alignment needs two topics.
@@ -56,8 +71,26 @@ impl Companion {
             caption: caption(voice, panel).plain(),
             is_hot: panel::answering(voice.report, panel) == Panel::Load
                 && panel::answer(voice.report, panel).is_problem(),
+            remark: String::new(),
+            tags: None,
         };
-        shown.filter(|(panel, _)| applies(*panel)).map(companion).collect()
+        shown.filter(|(panel, _)| applies(*panel)).map(companion).chain(redis.map(Self::of_redis)).collect()
+    }
+
+    fn of_redis(voice: &Voice) -> Self {
+        let Report { redis, settings, .. } = voice.report;
+        let tags = match redis.tagging.as_deref() {
+            Some(tagging) => TagSwitch { field: "redis.tags", is_on: tagging.is_on, has_effect: tagging.can_rename },
+            None => TagSwitch { field: "tags", is_on: settings.tags, has_effect: true },
+        };
+        Self {
+            panel: Panel::Redis.id(),
+            chart: "slots-small",
+            caption: counts::shared_slots(voice).unwrap_or_else(|| voice.message("companion.noGroups")).plain(),
+            remark: counts::assumed_prefixes(voice).unwrap_or_default().plain(),
+            is_hot: panel::redis::hot_master(voice.report).is_some(),
+            tags: Some(tags),
+        }
     }
 }
 
@@ -127,7 +160,7 @@ mod tests {
 
     use super::Companion;
     use crate::{
-        report::report,
+        report::{redis::beside, report},
         say::{Voice, Words},
         scenario::{Lang, link},
     };
@@ -136,7 +169,7 @@ mod tests {
 
     fn captions(text: &str) -> Vec<String> {
         let report = report(&link::read(text, None).0, Vec::new());
-        let all = Companion::all(&Voice::new(&report, &Words::of(Lang::En)));
+        let all = Companion::all(&Voice::new(&report, &Words::of(Lang::En)), None);
         all.iter().map(|one| format!("{}{} {}", one.panel, if one.is_hot { "!" } else { ":" }, one.caption)).collect()
     }
 
@@ -147,6 +180,54 @@ mod tests {
         assert_eq!(captions("v1:topics=1"), ["load! Partition 0 has 54%"]);
         assert!(captions("v1:panel=consumers").is_empty());
         assert!(captions("v1:topics=1&workload=uniform&keys=100&events=1000").is_empty());
+    }
+
+    /// The caption, the remark, the sign and the switch; `None` if there is no small chart of Redis.
+    fn redis(text: &str) -> Option<String> {
+        let (scenario, words) = (link::read(text, None).0, Words::of(Lang::En));
+        let beside = beside::report(&scenario)?;
+        let Companion { caption, remark, is_hot, tags, .. } = Companion::of_redis(&Voice::new(&beside, &words));
+        let tags = tags?;
+        let marks = [(is_hot, " hot"), (tags.is_on, " on"), (!tags.has_effect, " idle")];
+        Some(format!(
+            "{caption} ({remark}) {}{}",
+            tags.field,
+            marks.map(|(is, mark)| if is { mark } else { "" }).concat()
+        ))
+    }
+
+    #[test]
+    fn redis_counts_the_pairs_or_groups_of_its_tab() {
+        let assumed = "(Assumed prefixes user: and cart:) redis.tags";
+        for (fields, expected) in [
+            ("", "0 of 10 pairs share a slot () tags".into()),
+            ("origin=own&redis.keys=auto&rows=ann;bob", format!("0 of 2 pairs share a slot {assumed}")),
+            (
+                "origin=own&redis.keys=auto&rows=ann;bob&a.salt=4&tags=on",
+                format!("2 of 2 pairs share a slot {assumed} on"),
+            ),
+            (
+                "origin=own&redis.keys=auto&rows=acme,70;b;c;d&tags=on",
+                format!("4 of 4 pairs share a slot {assumed} hot on"),
+            ),
+            (
+                "origin=own&redis.keys=auto&rows=ann;a:17;b:17&redis.a=x:<key>",
+                "0 of 2 groups share a slot () redis.tags".into(),
+            ),
+            ("origin=own&rows=ann;bob", "No related keys () redis.tags idle".into()),
+        ] {
+            assert_eq!(redis(&format!("v1:{fields}")), Some(expected), "{fields}");
+        }
+    }
+
+    #[test]
+    fn redis_is_shown_for_up_to_40_keys_and_no_command() {
+        assert!(redis("v1:patterns=k-<1..40>").is_some());
+        for fields in
+            ["patterns=k-<1..41>", "origin=own&rows=", "redis.command=GET%20a", "columns=x+y&rows=a+b", "panel=plan"]
+        {
+            assert_eq!(redis(&format!("v1:{fields}")), None, "{fields}");
+        }
     }
 
     #[test]

@@ -10,6 +10,10 @@ use crate::redis::recording::Recording;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Later {
     pub tagging: TagOptions,
+    /// See [`Scenario::reads_each_key`].
+    pub reads_each_key: bool,
+    /// See [`Scenario::typed_lines`].
+    pub typed_lines: Vec<u8>,
     pub family_choices: Vec<String>,
     pub linked_families: Vec<String>,
     /// Links do not have it.

@@ -1,9 +1,23 @@
-//! Redis keys that are hashed as typed, without a pattern.
+//! How keys are read in Redis: as typed, as ids in key patterns, or each in its own way.
 
 use alloc::{borrow::Cow, collections::BTreeSet, rc::Rc, string::String, vec::Vec};
 
-use super::{PLACEHOLDER, Panel, Redis, Scenario, Table, Weight};
+use super::{PLACEHOLDER, Panel, Redis, Scenario, Setting, Table, TopicId, Weight, tagging::MAX_TAGGED_KEYS};
 use crate::{cache::Budget, redis::lookup};
+
+/// The patterns of an own scenario's ids, until the user sets others.
+pub(crate) const ASSUMED_PATTERNS: [&str; 2] = ["user:<key>", "cart:<key>"];
+
+/// All that the Redis panel's answer depends on, besides the keys.
+#[derive(PartialEq)]
+#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+pub(crate) struct RedisSettings {
+    redis: Redis,
+    for_ids: Option<Redis>,
+    later: super::later::Later,
+    has_literal_keys: bool,
+    is_own: bool,
+}
 
 impl Redis {
     /// These settings with one pattern, which adds nothing.
@@ -19,6 +33,45 @@ impl Scenario {
     /// Unless [`literal_keys`](Self::literal_keys) decides, it is `true` with one topic or if [`is_own`](Self::is_own) is set.
     pub fn has_literal_keys(&self) -> bool {
         self.literal_keys.unwrap_or(self.single || self.is_own)
+    }
+
+    /// Whether the link has `redis.keys=auto`: keys are literal, except that those which are ids get the key patterns.
+    pub(crate) fn reads_each_key(&self) -> bool {
+        self.later().reads_each_key && self.literal_keys == Some(true)
+    }
+
+    /// The link field `redis.typed`: the lines whose keys keep their own reading beside a long list.
+    pub(crate) fn typed_lines(&self) -> &[u8] {
+        &self.later().typed_lines
+    }
+
+    /// The patterns and the switch of ids; `None` unless each key has its own reading. The keys of commands are always as typed.
+    pub(crate) fn redis_for_ids(&self) -> Option<Redis> {
+        let is_recorded = self.recording().is_some() || !self.linked_families().is_empty();
+        if !self.reads_each_key() || is_recorded || self.command_rows().is_some() {
+            return None;
+        }
+        let [pattern_a, pattern_b] = TopicId::PAIR.map(|topic| {
+            let given = topic.select(&self.redis.pattern_a, &self.redis.pattern_b);
+            if self.assumes(Setting::Pattern(topic)) { ASSUMED_PATTERNS[topic.index()].into() } else { given.clone() }
+        });
+        Some(Redis { pattern_a, pattern_b, tags: self.tagging().is_on == Some(true), ..self.redis.clone() })
+    }
+
+    /// Whether the hash-tag what-if can take the keys.
+    pub(crate) fn can_tag(&self) -> bool {
+        (1..=MAX_TAGGED_KEYS).contains(&self.rows.len())
+    }
+
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(crate) fn redis_settings(&self) -> RedisSettings {
+        RedisSettings {
+            redis: self.redis.clone(),
+            for_ids: self.redis_for_ids(),
+            later: self.later().clone(),
+            has_literal_keys: self.has_literal_keys(),
+            is_own: self.is_own,
+        }
     }
 
     /// The Redis settings in effect.

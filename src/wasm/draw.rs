@@ -10,7 +10,7 @@ use web_sys::HtmlCanvasElement;
 use super::View;
 use crate::{
     chart::{
-        self, Before, Drawing, Extras, Forced, Labels, Look,
+        self, Before, Chart, Drawing, Extras, Forced, Labels, Look,
         canvas::Canvas,
         hit::{Hits, Step},
     },
@@ -87,6 +87,7 @@ impl View {
         let alike = before.report.change.is_some() == self.report.change.is_some()
             && before.charts_command() == self.charts_command();
         self.before = alike.then(|| Rc::clone(&before.charted().report));
+        self.redis_before = before.redis.get().cloned().flatten();
     }
 
     /// Makes the charts of a fix's preview relative to this view: they share their scales, a resize starts from today's count, and a salt
@@ -118,7 +119,7 @@ impl View {
     /// Clears the previous view, so that charts render without a transition.
     #[wasm_bindgen(js_name = forgetBefore)]
     pub fn forget_before(&mut self) {
-        self.before = None;
+        (self.before, self.redis_before) = (None, None);
     }
 
     /// Renders a chart on a canvas. The canvas's backing store must be the size in CSS pixels times the pixel ratio.
@@ -197,7 +198,12 @@ impl View {
         let pick = |id: &Option<String>| id.as_deref().and_then(Pick::from_id).filter(|_| !self.charts_command());
         // The concealed chart depends on the open panel, and shows nothing of the previous view.
         let is_concealed = chart == Drawing::Concealed;
-        let before = self.before.clone().filter(|_| options.gone >= 0.0 && !is_concealed);
+        let redis = (chart == Drawing::Small(Chart::Slots)).then(|| self.redis_tab()).flatten();
+        let before = match redis {
+            Some(now) => self.redis_before.clone().filter(|before| !Rc::ptr_eq(before, now)),
+            None => self.before.clone(),
+        };
+        let before = before.filter(|_| options.gone >= 0.0 && !is_concealed);
         let look = Look {
             width: options.width,
             height: options.height,
@@ -209,7 +215,8 @@ impl View {
             focus: pick(&options.focus),
             before: before.map(|report| Before { report, gone: options.gone }),
         };
-        (if is_concealed { &self.report } else { self.charted().report.shown() }, look)
+        let shown = if is_concealed { &self.report } else { self.charted().report.shown() };
+        (redis.map_or(shown, |redis| redis), look)
     }
 
     fn hits(&self, chart: &str) -> Result<Option<&Hits>, JsError> {

@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 use super::{Language, View};
 use crate::{
     redis::command::{self, Found},
-    report::label,
+    report::{label, redis::reading::looks_like_id},
     scenario::{
         TopicId, Weight,
         description::{
@@ -36,6 +36,8 @@ pub struct ParsedLine {
     key: Option<String>,
     /// Whether the line is also a Redis command with valid arguments.
     is_command: bool,
+    /// Whether Redis would read the key as an id, unless another key groups with it.
+    is_id: bool,
     /// In percent.
     share: Option<f64>,
     /// A pattern for many keys like this one.
@@ -165,6 +167,7 @@ impl Language {
                     kind,
                     name: text.into(),
                     is_command: is_command(line),
+                    is_id: key.as_deref().is_some_and(looks_like_id),
                     share: percent.map(|percent| percent.thousandths() as f64 / 1000.0),
                     like: key.as_deref().and_then(pattern_like).map(|like| like.to_string()),
                     key: key.map(|key| String::from_utf8_lossy(&key).into()),

@@ -7,6 +7,7 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
+use crate::report::redis::reading;
 
 /// What the switch needs besides the report.
 #[derive(Serialize, Tsify)]
@@ -27,6 +28,8 @@ pub struct TagTarget {
     family: Option<usize>,
     /// For each key family, whether its tag is a guess from the names.
     guessed: Vec<bool>,
+    /// Whether the keys are as typed, although some look like ids.
+    may_have_ids: bool,
 }
 
 #[wasm_bindgen]
@@ -62,7 +65,10 @@ impl View {
         let families =
             redis.tagging.iter().filter(|tagging| tagging.is_from_names).flat_map(|tagging| &tagging.families);
         let guessed = families.map(|row| row.reason.adds_tag() && !row.is_confirmed()).collect();
-        TagTarget { is_command, tagged: redis.command.tagged(), untagged, note, transaction, family, guessed }
+        let is_as_typed = self.scenario.lists_literal_keys() && !self.scenario.reads_each_key();
+        let may_have_ids = is_as_typed && reading::may_have_ids(&self.scenario);
+        let tagged = redis.command.tagged();
+        TagTarget { is_command, tagged, untagged, note, transaction, family, guessed, may_have_ids }
             .into_ts()
             .map_err(JsError::from)
     }

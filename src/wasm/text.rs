@@ -78,7 +78,8 @@ impl View {
 
     /// The small charts beside the open panel's.
     pub fn companions(&self, language: &Language) -> Result<Vec<Ts<Companion>>, JsError> {
-        all(&Companion::all(&self.voice(language)))
+        let redis = self.redis_tab().map(|report| Voice::new(report, &language.0));
+        all(&Companion::all(&self.voice(language), redis.as_ref()))
     }
 
     /// The result line, chart and legend of a captioned figure.

@@ -146,7 +146,7 @@ test('further controls follow the chart, and return on a wide screen', { tag: '@
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect.poll(async () => (await top(command)) < (await top(chart))).toBe(true);
   await panel(page, 'mapping');
-  await expect(page.locator('.charts .companion')).toHaveCount(2);
+  await expect(page.locator('.charts .companion')).toHaveCount(3);
 });
 
 test('a file that cannot be read says so on the start screen', { tag: '@full' }, async ({ page }) => {

@@ -155,7 +155,7 @@ test('a bare id gets prefixes, and a complete key is hashed as typed', async ({ 
   await expect(sentence(page)).toContainText('user:MAPL');
   await add('shop:eu:cart:17');
   await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
-  await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
+  await expect(page.locator('.keylist .name')).toHaveText(['user:MAPLcart:MAPL', 'shop:eu:cart:17']);
 });
 
 test('a finer part is not advised if the suggested tags overload a master', async ({ page }) => {

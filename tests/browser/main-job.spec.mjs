@@ -12,10 +12,10 @@ const linkOf = (page) => page.locator('co-partition').evaluate((element) => elem
 const steppers = (page) =>
   page.locator('.topic-bar .stepper').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
-/** The three charts as data URLs. Each is on screen, and none is blank. */
+/** The three Kafka charts as data URLs. Each is on screen, and none is blank. */
 async function charts(page) {
   await settled(page);
-  const canvases = page.locator('canvas').filter({ visible: true });
+  const canvases = page.locator('canvas:not([data-of="redis"] *)').filter({ visible: true });
   await expect(canvases).toHaveCount(3);
   for (const canvas of await canvases.all()) await expect(canvas).toBeInViewport({ ratio: 0.9 });
   const drawn = await canvases.evaluateAll((all) =>
@@ -94,7 +94,7 @@ for (const [width, height, tag] of [
     await chooseJava(page, 'b');
     await shows('All 5 keys have matching partitions.', 'on');
     await panel(page, 'redis');
-    for (const text of ['CROSSSLOT', 'would share a slot']) {
+    for (const text of ['CROSSSLOT', '5 of 5 pairs share a slot']) {
       await expect(sentence(page)).toContainText(text);
       await expect(headline(page)).not.toContainText(/^(If|Assuming)/);
       await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
@@ -128,7 +128,7 @@ test('five keys, 8 to 6 and hash tags take ten actions, and no key of the exampl
     expect(await page.locator('co-partition .frame').innerText()).not.toMatch(example);
     expect(await page.locator('co-partition').evaluate(({ report }) => JSON.stringify(report))).not.toMatch(example);
   }
-  await expect(sentence(page)).toContainText('both keys of each id would share a slot');
+  await expect(sentence(page)).toContainText(/With tags, (\d+) of \1 pairs share a slot/);
   expect(await linkOf(page)).toContain('&b=6&');
 });
 

@@ -27,7 +27,7 @@ test('a paste does not wait for the workbook module', { tag: '@source' }, async 
   await page.getByRole('switch').click();
   await expect(sentence(page)).toContainText('user:{alice}');
   await type(page, 'order:7');
-  await expect(page.getByText('no key gets a prefix now')).toBeVisible();
+  await expect(page.locator('.keylist .name').last()).toHaveText('order:7');
 });
 
 test('a key with a space keeps its answer, and can be trimmed', async ({ page }) => {
@@ -56,7 +56,7 @@ test("a playground says what Enter does, and keeps its tabs and the author's pre
   await page.getByRole('button', { name: 'Use my keys as typed' }).click();
   await expect(sentence(page)).not.toContainText('order:');
   await page.getByRole('button', { name: 'Use my keys as ids' }).click();
-  await expect(sentence(page)).toContainText('order:user:42');
+  await expect(sentence(page)).toContainText('0 of 11 pairs');
 });
 
 test('the switch rewrites a command whose keys are not listed, and back', async ({ page }) => {

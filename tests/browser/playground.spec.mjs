@@ -79,7 +79,7 @@ test('five actions take a playground to another origin, where it does the main j
     await figure.getByRole('tab', { name: 'Redis' }).click();
     await says(/CROSSSLOT/);
     await figure.getByRole('switch').click();
-    await says('Every pair', 'market:{42}');
+    await says('15 of 15 pairs', 'market:{42}');
     await expect(figure.getByRole('tab')).toHaveCount(4);
     expect(await sideways(page)).toBe(0);
     const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));

@@ -1,4 +1,4 @@
-// Typed ids in the Redis tab, and the keys of a command. The rule for bare keys is tested in Node.js.
+// Typed ids in the Redis tab, and the keys of a command. Which keys are ids is tested natively.
 
 import { axe, expect, open, sentence, sideways, test } from './support.mjs';
 
@@ -19,23 +19,53 @@ async function typeIds(page) {
   await expect(sentence(page)).toContainText('MGET user:alice cart:alice would fail with CROSSSLOT.');
 }
 
-test('typed ids get editable prefixes until a key is complete, or the user declines', async ({ page }) => {
+test('typed ids have editable prefixes beside Redis keys, until the user declines', async ({ page }) => {
   await typeIds(page);
-  await add(page, 'user:1:cart');
-  await expect(listed(page)).toHaveText(['alice', 'bob', 'user:1:cart']);
-  await button(page, 'Undo').click();
+  await add(page, 'user:1:cart', 'user:1:profile');
   await page.getByRole('switch', { name: 'Hash tags' }).click();
+  await expect(sentence(page)).toContainText('With tags, 3 of 3 groups share a slot.');
   await page.getByRole('textbox', { name: 'Prefix 1' }).fill('sess:');
   const pairs = ['sess:{alice}', 'cart:{alice}', 'sess:{bob}', 'cart:{bob}'];
-  await expect(listed(page)).toHaveText(pairs);
+  await expect(listed(page)).toHaveText([...pairs, 'user:{1}:cart', 'user:{1}:profile']);
+  await expect(button(page, 'Save as CSV')).toBeHidden();
   await button(page, 'Use my keys as typed').click();
   await add(page, 'carol');
-  await expect(listed(page)).toHaveText(['alice', 'bob', 'carol']);
+  await expect(listed(page)).toHaveText(['alice', 'bob', 'user:{1}:cart', 'user:{1}:profile', 'carol']);
+  await button(page, 'Use my keys as ids').click();
+  await expect(sentence(page)).toContainText('With tags, 4 of 4 groups share a slot.');
+});
+
+test('the first screen has the switch, and its small chart shows what the Redis tab would', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 860 });
+  await open(page, '', false);
+  const [redis, tags] = [page.getByRole('button', { name: /^Redis/ }), page.getByRole('switch', { name: 'Hash tags' })];
+  await expect(redis).toHaveText(/0 of 10 pairs share a slot$/);
+  await add(page, 'alice', 'bob');
+  await expect(redis).toContainText('0 of 2 pairs share a slot Assumed prefixes user: and cart:');
+  const untagged = await redis.locator('canvas').screenshot();
+  await tags.press('Space');
+  await expect(redis).toContainText('2 of 2 pairs share a slot');
+  await expect.poll(async () => untagged.equals(await redis.locator('canvas').screenshot())).toBe(false);
+  await axe(page);
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await expect(redis.locator('canvas')).toBeHidden();
+  await expect(tags).toBeInViewport({ ratio: 1 });
+  await redis.click();
+  await expect(sentence(page)).toContainText('With tags, 2 of 2 pairs share a slot.');
+});
+
+test('a file has no small chart of Redis', async ({ page }) => {
+  await open(page, '', false);
+  const file = { name: 'ids.txt', mimeType: 'text/plain', buffer: Buffer.from('alice\nbob\n') };
+  await page.locator('.entry input[type="file"]').setInputFiles(file);
+  await expect(listed(page)).toHaveText(['alice', 'bob']);
+  await expect(page.getByRole('switch')).toBeHidden();
 });
 
 test('the prefixes fit a phone and pass axe', { tag: '@full' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await typeIds(page);
+  await add(page, 'user:1:cart', 'user:1:profile');
   await page.getByRole('textbox', { name: 'Prefix 2' }).fill('a-very-long-namespace:of:carts:');
   expect(await sideways(page)).toBe(0);
   await axe(page);

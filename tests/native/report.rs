@@ -12,6 +12,7 @@ mod hot_keys;
 mod inferred;
 mod load;
 mod plan;
+mod reading;
 mod recording;
 mod records;
 mod redis;

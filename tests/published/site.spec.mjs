@@ -18,7 +18,7 @@ test('typed keys are drawn on 6 vs 8 and on 6 vs 6, and hash tags give them one 
   await expect(sentence(page)).toContainText(/all 5 keys/i);
   await panel(page, 'redis');
   await page.getByRole('switch', { name: 'Hash tags' }).click();
-  await expect(sentence(page)).toContainText('both keys of each id would share a slot');
+  await expect(sentence(page)).toContainText('With tags, 5 of 5 pairs share a slot');
   await expect(page.locator('canvas[data-chart="slots"]')).toBeVisible();
 });
 

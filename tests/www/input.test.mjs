@@ -141,8 +141,7 @@ function enterLine(model, { line, keys }, hint) {
   if (model.hasExampleKeys && isKey) model.typed.push(...keys);
   if (keys.length === 0) return ['refused'];
   if (isPinned) return ['pin', 'pinned'];
-  // Only a complete key on Redis can replace a playground's keys, if the prefixes allow it.
-  const joins = model.isPlayground && isKey && !(model.panel === 'redis' && hint === 'replace');
+  const joins = model.isPlayground && isKey;
   if (model.hasExampleKeys && !joins) return (replace(model, keys), ['replace']);
   if (isKey && (model.isFile || model.isTable)) return ['unknown'];
   // Whether keys from a file or a workload take a description is the engine's rule.
@@ -154,12 +153,12 @@ function enterLine(model, { line, keys }, hint) {
 
 /** Each takes a step, and returns its input if it has one. */
 const ACTS = {
-  type({ page, one, log, hints, model }, { settings }) {
+  type({ page, one, log, hints, model }) {
     const input = log(one(LINES));
     const line = classify(page.actions, input.line, page.actions.can().reader);
     const hint = hintOf(page.actions, line).replace('page.hint.', '').replace('mayTag', 'enter');
     hints.add(hint);
-    assert.ok(enterLine(Object.assign(model, { panel: settings.panel }), input, hint).includes(hint), hint);
+    assert.ok(enterLine(model, input, hint).includes(hint), hint);
     const after = snapshot(page.type(input.line));
     if (hint.startsWith('pin'))
       assert.equal(

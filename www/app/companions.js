@@ -1,7 +1,7 @@
-// The small live charts beside Mapping, Alignment and Load. Each is a button that opens its tab.
+// The small live charts beside Mapping, Alignment and Load. Each is a button that opens its tab, and Redis has its switch.
 
 import { ChartView, PASSIVE } from '../figure/chart-view.js';
-import { el, patch, setAttribute, sign } from '../ui/dom.js';
+import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -11,9 +11,12 @@ import { button } from '../ui/menu.js';
 class Companion {
   #title = el('b');
   #caption = el('span');
+  #switch;
+  /** @type {Described['tags']} */
+  #tags;
 
   /** @param {Described} described @param {Context} context @param {(panel: string) => void} open */
-  constructor({ panel, chart }, { charts, signal }, open) {
+  constructor({ panel, chart, tags }, { actions, charts, signal }, open) {
     /** @type {import('../figure/chart-view.js').Stage} */
     const stage = {
       ...PASSIVE,
@@ -24,14 +27,26 @@ class Companion {
     // The caption is its text alternative.
     this.view.label('', true);
     setAttribute(this.view.element, 'aria-hidden', 'true');
-    this.element = button('companion', `companion-${panel}`, () => open(panel), signal);
-    this.element.append(this.#title, ' ', this.#caption, this.view.element);
+    const opener = button('companion', `companion-${panel}`, () => open(panel), signal);
+    opener.append(this.#title, ' ', this.#caption, this.view.element);
+    this.element = el('div', { 'data-of': panel }, opener);
+    if (!tags) return;
+    const toggle = () => this.#tags?.hasEffect && actions.edit(this.#tags.field, this.#tags.isOn ? 'off' : 'on');
+    this.#switch = button('switch', 'companion-tags', toggle, signal);
+    this.#switch.role = 'switch';
+    this.element.append(this.#switch);
   }
 
   /** @param {Described} described @param {Now} now */
-  update({ panel, caption, isHot }, { words }) {
+  update({ panel, caption, remark, isHot, tags }, { words }) {
     patch(this.#title, [words.text(`tabs.${panel}`), sign('right')]);
-    patch(this.#caption, isHot ? [sign('hot'), caption] : [caption]);
+    const text = remark ? el('span', {}, caption, ' ', el('small', {}, remark)) : caption;
+    patch(this.#caption, isHot ? [sign('hot'), text] : [text]);
+    this.#tags = tags;
+    if (!this.#switch || !tags) return;
+    setText(this.#switch, words.text('page.tags'));
+    setAttribute(this.#switch, 'aria-checked', String(tags.isOn));
+    setAttribute(this.#switch, 'aria-disabled', tags.hasEffect ? null : 'true');
   }
 }
 
@@ -50,7 +65,8 @@ export class Companions {
 
   /** @param {Now} now @param {boolean} hasRoom */
   update(now, hasRoom) {
-    const all = hasRoom ? now.companions() : [];
+    const isFile = now.state.scenario.source === 'file';
+    const all = hasRoom ? now.companions().filter(({ panel }) => panel !== 'redis' || !isFile) : [];
     const shown = all.map((described) => (this.#made[described.panel] ??= this.#make(described)));
     shown.forEach((companion, index) => companion.update(all[index], now));
     if (shown.length !== this.#shown.length || shown.some((companion, index) => companion !== this.#shown[index]))

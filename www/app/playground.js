@@ -61,7 +61,7 @@ export class Playground {
     this.#tabs = new Tabs(edit, this.#view, signal);
     this.#answer = new Answer(context, parts.sentence, el('span'));
     this.#topics = new TopicBar(context, edit);
-    const prefixes = (this.#prefixes = new RedisPrefixes(edit, signal));
+    const prefixes = (this.#prefixes = new RedisPrefixes(context));
     this.#redis = new RedisSwitch(context, prefixes.element);
     this.#redis.masters.before(prefixes.reading, ...prefixes.issues);
     this.#companions = new Companions(context, openPanel);

@@ -18,14 +18,14 @@ export class RedisBar {
 
   /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
   constructor(context, command) {
-    const { actions, signal } = context;
+    const { signal } = context;
     const openCommand = () => {
       this.#wantsCommand = this.#try.hidden = true;
       command.element.hidden = false;
       command.focus();
     };
     this.#command = command;
-    this.#prefixes = new RedisPrefixes(actions.edit, signal);
+    this.#prefixes = new RedisPrefixes(context);
     this.#switch = new RedisSwitch(context, this.#prefixes.element);
     this.#try = button('link under', 'try-command', openCommand, signal);
     this.element = this.#switch.element;

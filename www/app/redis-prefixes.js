@@ -1,7 +1,7 @@
-// The two prefixes that bare ids get in the Redis tab: their fields beside the hash-tag switch, and the footer that names the assumption.
+// The two prefixes that ids get in the Redis tab: their fields beside the hash-tag switch, and the footer that names the assumption.
 
-import { hasField, valueOf } from '../base/fields.js';
-import { ASSUMED_PATTERNS, PLACEHOLDER, READING, prefixesOf } from '../base/prefixes.js';
+import { valueOf } from '../base/fields.js';
+import { PLACEHOLDER, prefixesOf, readingFields } from '../base/prefixes.js';
 import { button } from '../ui/button.js';
 import { TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
@@ -11,15 +11,9 @@ import { el, setAttribute, setText } from '../ui/dom.js';
 /** Whether the headline is about the listed keys. @param {Now['report']} report */
 const isAboutKeys = ({ link, observed }) => valueOf(link, 'redis.command') === '' && !observed?.shown;
 
-/** Reads ids as complete keys, or the reverse. @param {import('../ui/controls.js').Edit} edit @param {Now['report']} report */
-function switchReading(edit, { settings, link }) {
-  edit(READING, settings.literalKeys ? 'patterns' : 'literal');
-  if (settings.literalKeys && settings.isOwn && !hasField(link, Object.keys(ASSUMED_PATTERNS)))
-    for (const [field, pattern] of Object.entries(ASSUMED_PATTERNS)) edit(field, pattern);
-}
-
 export class RedisPrefixes {
   #label = el('span', { 'aria-hidden': 'true' });
+  #actions;
   #fields;
   /** The typed text of each field that is no prefix. @type {Map<string, string>} */
   #refused = new Map();
@@ -30,8 +24,9 @@ export class RedisPrefixes {
   /** The button for the other reading of the keys. */
   reading = button('reading', '', { class: 'link under reading' });
 
-  /** @param {import('../ui/controls.js').Edit} edit @param {AbortSignal} signal */
-  constructor(edit, signal) {
+  /** @param {import('../element/controller.js').Context} context */
+  constructor({ actions, signal }) {
+    const { edit } = (this.#actions = actions);
     this.#fields = ['redis.a', 'redis.b'].map((field) => {
       const take = (/** @type {string} */ _, /** @type {string} */ prefix) => {
         // A line such as `AUTH password` must not reach the link.
@@ -45,21 +40,30 @@ export class RedisPrefixes {
       this.element.append(el('span', { class: 'prefix' }, text.input, id));
       return { text, id };
     });
-    this.reading.addEventListener('click', () => this.#now && switchReading(edit, this.#now.report), { signal });
+    const choose = () => {
+      for (const [field, value] of readingFields(actions.current().report, this.reading.value)) edit(field, value);
+    };
+    this.reading.addEventListener('click', choose, { signal });
     this.issues = this.#fields.map(({ text }) => text.issue.element);
+  }
+
+  /** @param {Now} now */
+  #showReading({ report, words, state, can }) {
+    const { example, typed, data } = state.scenario;
+    const hasOwnKeys = example ? typed.length > 0 : report.keys.distinct > 0 && !report.keys.counted;
+    const hasIds = !report.settings.literalKeys || Boolean(report.redis.tagging?.ids);
+    const isInFooter = can.tools && prefixesOf(report) !== null;
+    const isOffered = hasIds ? !isInFooter : this.#actions.tagTarget()?.mayHaveIds;
+    const isNeeded = hasOwnKeys && (isOffered || this.reading.matches(':focus-visible'));
+    this.reading.hidden = !isNeeded || !isAboutKeys(report) || Boolean(data.recording);
+    this.reading.value = hasIds ? 'literal' : 'auto';
+    setText(this.reading, words.text(hasIds ? 'page.prefixes.asTyped' : 'page.prefixes.asIds'));
   }
 
   /** @param {Now} now */
   update(now) {
     const { report, words, draft, issue } = (this.#now = now);
-    const { example, typed, data } = now.state.scenario;
-    const hasOwnKeys = example ? typed.length > 0 : report.keys.distinct > 0 && !report.keys.counted;
-    const isInFooter = now.can.tools && prefixesOf(report) !== null;
-    // Keys that form groups are complete.
-    const isOffered = !isInFooter && !report.redis.tagging?.groups;
-    const isNeeded = hasOwnKeys && (isOffered || this.reading.matches(':focus-visible'));
-    this.reading.hidden = !isNeeded || !isAboutKeys(report) || Boolean(data.recording);
-    setText(this.reading, words.text(report.settings.literalKeys ? 'page.prefixes.asIds' : 'page.prefixes.asTyped'));
+    this.#showReading(now);
     const prefixes = now.chartsCommand ? null : prefixesOf(report);
     this.element.hidden = !prefixes;
     if (!prefixes) return this.#fields.forEach(({ text }) => text.issue.update(''));
@@ -89,6 +93,6 @@ export function prefixStep({ report, words }) {
     remark: prefixes.some(({ isAssumed }) => isAssumed) ? words.text('page.prefixes.edit') : '',
     isBrief: true,
   };
-  const set = JSON.stringify([[READING, 'literal']]);
+  const set = JSON.stringify(readingFields(report, 'literal'));
   return { text, buttons: [button('as-typed', words.text('page.prefixes.asTyped'), { 'data-set': set })] };
 }

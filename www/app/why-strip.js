@@ -69,10 +69,11 @@ function branchNodes({ keys, function: name, hash, ends }, shownKeys, isFork, wo
   ];
 }
 
-/** Whether Trace would show the same key. It has no null keys, and knows no renames or commands. @param {Why} why @param {Now} now */
+/** Whether Trace would show the same key. It has no null keys, and knows no commands, and no renames but an id's. @param {Why} why @param {Now} now */
 function canTrace({ key, branches }, { report: { settings, redis, link } }) {
   if (key === null || branches[0].keys[0].some((piece) => typeof piece !== 'string' && 'none' in piece)) return false;
-  return settings.panel !== 'redis' || (!redis.tagging?.renamed && valueOf(link, 'redis.command') === '');
+  const isId = branches.length > 1 && Boolean(redis.tagging?.ids);
+  return settings.panel !== 'redis' || ((isId || !redis.tagging?.renamed) && valueOf(link, 'redis.command') === '');
 }
 
 export class WhyStrip {

@@ -44,6 +44,7 @@ export const USER_DATA = {
   'rows': 'keys',
   'patterns': 'keys',
   'shares': 'keys',
+  'redis.typed': 'keys',
   'redis.families': 'keys',
   'redis.linked': 'keys',
   'redis.command': 'commands',

@@ -1,34 +1,34 @@
-// Bare ids, and the two prefixes that make Redis keys of them. A prefix is a key pattern that ends in the id.
+// How keys are read in Redis, and the two prefixes that make Redis keys of ids. A prefix is a key pattern that ends in the id.
 
+import { hasField } from './fields.js';
+import { tagSwitch } from './form.js';
 import { isAssumed } from './origin.js';
 
 export const PLACEHOLDER = '<key>';
-/** The link field that says whether keys are complete names (`literal`) or ids under prefixes (`patterns`). */
+/** The link field that says whether keys are complete names (`literal`), ids under prefixes (`patterns`), or each what it looks like (`auto`). */
 export const READING = 'redis.keys';
-/** The key patterns that bare ids get, by link field. */
+/** The key patterns that ids get in an own scenario, by link field. */
 export const ASSUMED_PATTERNS = { 'redis.a': `user:${PLACEHOLDER}`, 'redis.b': `cart:${PLACEHOLDER}` };
 
-const WORD = String.raw`[\p{L}\p{M}\p{N}]+`;
-const UUID = String.raw`[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}`;
-const EMAIL = String.raw`[\w.+-]+@[\w.-]+`;
-const TIME = String.raw`(\d{4}-\d\d-\d\d[T ])?\d\d?:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)?`;
-const BARE = new RegExp(
-  String.raw`^((${WORD} )*${WORD}([-_]${WORD})?([-_]\d+)*[-_]?|(${WORD}[-_])?${UUID}|${EMAIL}|${TIME})$`,
-  'iu',
-);
-
-/** Whether a key is only an id, such as `alice`, `order-1001`, a UUID or a time, and no complete Redis key. @param {string} key */
-export const isBare = (key) => BARE.test(key.trim());
-
-/** The user's two prefixes in the open Redis panel; `null` if it shows other keys. @param {import('./engine.js').Report} report */
+/** The two prefixes of the user's ids in the open Redis panel; `null` if it shows other keys. @param {import('./engine.js').Report} report */
 export function prefixesOf(report) {
-  const { panel, isOwn, literalKeys, patternA, patternB, morePatterns } = report.settings;
-  if (panel !== 'redis' || !isOwn || literalKeys || morePatterns !== '') return null;
-  const prefixes = Object.entries(ASSUMED_PATTERNS).map(([field, assumed], index) => {
-    const pattern = [patternA, patternB][index];
-    return { field, pattern, isAssumed: pattern === assumed };
+  const { panel, isOwn, literalKeys, patternA, patternB } = report.settings;
+  const areSet = isOwn && !literalKeys && !Object.keys(ASSUMED_PATTERNS).some((field) => isAssumed(report, field));
+  const patterns = report.redis.tagging?.ids?.patterns ?? (areSet ? [patternA, patternB] : null);
+  if (panel !== 'redis' || hasField(report.link, ['redis.more'])) return null;
+  if (!patterns?.every((pattern) => pattern.endsWith(PLACEHOLDER))) return null;
+  return Object.entries(ASSUMED_PATTERNS).map(([field, assumed], index) => {
+    return { field, pattern: patterns[index], isAssumed: patterns[index] === assumed };
   });
-  return prefixes.every(({ field, pattern }) => pattern.endsWith(PLACEHOLDER) && !isAssumed(report, field))
-    ? prefixes
-    : null;
+}
+
+/** The fields that choose a reading, and keep the switch and the prefixes as they are shown. @param {import('./engine.js').Report} report @param {string} reading */
+export function readingFields(report, reading) {
+  const { isOn, field } = tagSwitch(report);
+  const isPatterns = reading === 'patterns';
+  const newField = isPatterns ? 'tags' : 'redis.tags';
+  const unset = Object.entries(ASSUMED_PATTERNS).filter(([name]) => isPatterns && isAssumed(report, name));
+  const movesSwitch = isOn && newField !== field;
+  const [before, after] = movesSwitch ? [[[field, 'off']], [[newField, 'on']]] : [[], []];
+  return [...before, [READING, reading], ...after, ...unset];
 }

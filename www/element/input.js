@@ -1,15 +1,25 @@
 // The actions that take input. They give `decide` its facts, and the state the keys that the decision leaves.
 
-import { bytesOf, valueOf } from '../base/fields.js';
-import { READING } from '../base/prefixes.js';
+import { bytesOf } from '../base/fields.js';
 import { hasColumns, isTable } from '../base/table.js';
+import { FEW } from '../keys/listing.js';
+import { linesOf } from '../keys/typed.js';
 import { decide, isExample } from '../state/decide.js';
-import { linkOf, typedKeys } from '../state/scenario.js';
+import { typedKeys } from '../state/scenario.js';
 
 /** @typedef {import('../state/decide.js').Input} Input */
 /** @typedef {import('../state/decide.js').Decision} Decision */
 
 const LINE_FEED = 10;
+/** A longer text is not decoded to count its lines. */
+const MAX_FEW_BYTES = 20_000;
+
+/** The lines of a short list; none for a long one or a table. @param {Uint8Array | null | undefined} bytes */
+function fewLines(bytes) {
+  const lines =
+    bytes && bytes.length <= MAX_FEW_BYTES && !isTable(bytes) ? linesOf(new TextDecoder().decode(bytes)) : [];
+  return lines.length <= FEW ? lines : [];
+}
 
 /**
  * @param {import('./controller.js').Controller} controller
@@ -58,21 +68,22 @@ export function inputActions(controller, send) {
    * @param {Input} input @param {{earlier?: Uint8Array | null, field?: string}} [options] `field` is for `cp-change`
    */
   function take(input, { earlier, field = 'rows' } = {}) {
-    const { report, view } = evaluator.current();
+    const { view } = evaluator.current();
     const decision = decide(situation(), input);
     const added = input.kind === 'recording' ? undefined : input.bytes;
     const isSameList = !added && decision.effect === 'add' && !store.scenario.example && !view.commandRows();
     const first = isSameList ? null : (decision.effect === 'add' && earlier) || remaining(decision);
     const keys = first && joined(first, added ?? new Uint8Array());
-    const hadOwnKeys = !store.scenario.example && report.keys.distinct > 0;
+    const few = [first, added].flatMap(fewLines);
     const apply = () =>
-      send({ type: 'input', input, decision, keys }, field, ...(decision.panel && field === 'rows' ? ['panel'] : []));
+      send(
+        { type: 'input', input, decision, keys, few },
+        field,
+        ...(decision.panel && field === 'rows' ? ['panel'] : []),
+      );
     // Input that is read again replaces only its own earlier reading, unless that had joined other keys.
     if (decision.effect === 'replace' && (!input.isReread || earlier?.length)) replacing(apply);
     else apply();
-    const hadPrefixes = hadOwnKeys && report.settings.panel === 'redis' && valueOf(report.link, READING) === 'patterns';
-    if (hadPrefixes && input.kind === 'key' && valueOf(linkOf(store.scenario), READING) !== 'patterns')
-      controller.notice = session.words?.text('page.asTyped') ?? '';
     return decision.effect === 'replace' ? null : first;
   }
 

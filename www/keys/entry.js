@@ -1,6 +1,5 @@
 // The one input: a key to find or add, a paste, or a file.
 
-import { isBare, prefixesOf } from '../base/prefixes.js';
 import { hasColumns } from '../base/table.js';
 import { IssueText } from '../ui/controls.js';
 import { el, exactField, isComposing, onPaste, setAttribute, setText } from '../ui/dom.js';
@@ -121,12 +120,11 @@ export class Entry {
     if (!report) return { text: '', isKey: false, isLookup: false };
     const { kind, line, key, issue } = classify(this.#actions, this.input.value);
     const text = kind === 'pattern' || issue ? '' : kind === 'share' ? (key ?? '') : line;
-    const { effect } = this.#actions.decide({ kind: 'key', key });
+    const { effect, reading } = this.#actions.decide({ kind: 'key', key });
     // Under prefixes that are about to go, the key would be shown in the wrong slots.
-    const hasGuessedPrefixes =
-      prefixesOf(report)?.every(({ isAssumed }) => isAssumed) ??
-      (report.settings.panel === 'redis' && effect === 'replace-example');
-    const losesPrefixes = hasGuessedPrefixes && !isBare(key ?? '');
+    const { panel, literalKeys } = report.settings;
+    const losesPrefixes =
+      panel === 'redis' && !literalKeys && reading === 'auto' && !this.#actions.parseLine(line)?.isId;
     // The key of a table's row is only a part of it.
     const isRow = hasColumns(report) && text.includes(',');
     const isKey = kind !== 'refused' && !isRow && !losesPrefixes && !report.keys.counted;

@@ -28,6 +28,7 @@ function classified({ name, isRedis, extra, shape: { columns, header, proposal }
   const facts = {
     isFile: name !== '',
     isScan: isRedis,
+    isAsTyped: isRedis,
     isLong: table.rowsRead > FEW,
     isGuessed,
     format: table.keyFormat,
@@ -69,7 +70,16 @@ export function applyLines(actions, next, text) {
   const [lines, hadRejected] = [linesOf(text), hasRejected(actions)];
   const facts = classified(next);
   const isWeighted = facts.isWeighted && /[,\t]/.test(text);
-  const input = { ...facts, kind: /** @type {const} */ ('list'), isWeighted, isGuessed: false, asked: next.asked };
+  // Any other scan is read as typed anyway, and an id that is typed beside it can then have its prefixes.
+  const isAsTyped = facts.isScan && !facts.isLong && lines.some((line) => actions.parseLine(line)?.isId);
+  const input = {
+    ...facts,
+    kind: /** @type {const} */ ('list'),
+    isWeighted,
+    isAsTyped,
+    isGuessed: false,
+    asked: next.asked,
+  };
   // As when they are typed, a few keys do not count again if they are listed. Repeats are a sample of traffic, and do.
   const few =
     lines.length <= FEW && new Set(lines).size === lines.length

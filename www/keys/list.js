@@ -221,11 +221,12 @@ export class KeyList {
     const [{ state, report, words, preview }, { selection }] = [now, listing];
     const own = state.scenario.example ? 'page.exampleKeys' : 'page.ownKeys';
     const whose = now.can.authorKeys && now.typed.length > 0 ? 'page.keys' : own;
-    const [prefixes, n] = [prefixesOf(report), report.keys.distinct];
+    const [prefixes, n] = [state.scenario.example ? null : prefixesOf(report), report.keys.distinct];
+    const { ids, renamed } = report.redis.tagging ?? {};
     const title = words.text(
-      prefixes
+      prefixes && (ids?.count ?? n) === n
         ? 'page.prefixes.keys'
-        : report.redis.tagging?.renamed
+        : renamed && !ids
           ? 'page.renamedKeys'
           : report.keys.byRow
             ? 'keys.title@rows'
@@ -235,7 +236,7 @@ export class KeyList {
     );
     const isFiltered = listing.isFiltered && !this.isEditing;
     setText(this.#title, isFiltered && listing.text ? words.text('list.found') : title);
-    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(n * (prefixes?.length ?? 1)));
+    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(prefixes ? (ids?.keys ?? 2 * n) : n));
     this.#chip.hidden = !(isFiltered && selection);
     this.#title.classList.toggle('hidden', !this.#chip.hidden);
     patch(this.#chip, [el('span', { title: selection }, selection), sign('cross')]);

@@ -34,7 +34,7 @@ export function columnsOf({ report, words }) {
     });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
     return {
-      heads: literalKeys ? [words.text('keys.slot')] : ['A', 'B'],
+      heads: literalKeys && !report.redis.tagging?.ids ? [words.text('keys.slot')] : ['A', 'B'],
       unit: 'keys.slot',
       of,
       answers: [...answers],

@@ -86,7 +86,8 @@ export class PlaceCells {
 function placesOf(key, columns, { words }) {
   if (!key) return { places: [], sign: '', answer: '' };
   const { at, matches } = columns.of(key);
-  const places = columns.heads.map((_, side) => {
+  // Beside ids, a Redis key has only one slot.
+  const places = columns.heads.slice(0, at.length || undefined).map((_, side) => {
     const instead = columns.instead?.(key.row, side);
     return { text: instead || String(at[side] ?? '–'), isUncertain: Boolean(instead) };
   });

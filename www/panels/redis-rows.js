@@ -1,6 +1,8 @@
 // The Redis panel's key patterns and the cluster, each a row with a popover.
 
+import { valueOf } from '../base/fields.js';
 import { asAssumed, isAssumed } from '../base/origin.js';
+import { READING, readingFields } from '../base/prefixes.js';
 import { LayoutBox, MorePatterns, PatternCard } from './redis-fields.js';
 import { Choice } from '../ui/controls.js';
 import { badge, el, setText } from '../ui/dom.js';
@@ -21,8 +23,11 @@ function pattern(id, { choices, actions: { edit }, signal }) {
 }
 
 /** @param {Context} context @param {Command} [command] @returns {import('../ui/menu.js').Content} */
-function cluster({ actions: { edit }, signal }, command) {
-  const keys = new Choice('redis.keys', ['patterns', 'literal'], edit, signal);
+function cluster({ actions: { edit, current }, signal }, command) {
+  /** @type {typeof edit} */
+  const choose = (_, reading) =>
+    readingFields(current().report, reading).forEach(([field, value]) => edit(field, value));
+  const keys = new Choice(READING, ['auto', 'patterns', 'literal'], choose, signal);
   const layout = new LayoutBox(edit, signal);
   const row = setting(keys.element);
   const parts = [row.element, el('hr'), ...(command ? [...command.sender, el('hr')] : []), layout.element];
@@ -32,7 +37,7 @@ function cluster({ actions: { edit }, signal }, command) {
       const { report, words, draft, issue } = now;
       const { settings } = report;
       setText(row.label, words.text('literal.mode'));
-      const mode = settings.literalKeys ? 'literal' : 'patterns';
+      const mode = valueOf(report.link, READING) || (settings.literalKeys ? 'literal' : 'patterns');
       keys.update(mode, words.text('literal.modeLabel'), (id) => words.text(`literal.mode.${id}`));
       command?.updateSender(now);
       layout.update(report, words, draft, issue);

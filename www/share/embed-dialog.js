@@ -5,7 +5,6 @@ import { choices, engine } from '../base/engine.js';
 import { replaceFields, splitLink, valueOf, withoutFields } from '../base/fields.js';
 import { CAPTIONED, PLAYGROUND, roomOf } from '../base/heights.js';
 import { toFragment } from '../base/link.js';
-import { withGuessedReading } from '../state/prefixes.js';
 import { linkOf, withFields } from '../state/scenario.js';
 import { freshId } from '../ui/controls.js';
 import { copy } from '../ui/copy.js';
@@ -155,9 +154,7 @@ export class EmbedDialog {
   /** @param {string} panel @param {import('../base/engine.js').Choices} offered */
   #showForm(panel, offered) {
     const page = this.#stage.shown();
-    const { scenario } = page.state;
-    // Typed ids get their prefixes, as they do when the page opens Redis.
-    const link = linkOf(withGuessedReading(scenario, withFields(scenario, [['panel', panel]]), page.can));
+    const link = linkOf(withFields(page.state.scenario, [['panel', panel]]));
     this.#shown = panel === page.report.settings.panel ? page : { ...page, ...this.#stage.peek(link), preset: null };
     const change = () => {
       this.#showPanels(form.isPlayground(), (other) => this.#showForm(other, offered));

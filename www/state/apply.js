@@ -3,6 +3,7 @@
 import { DESCRIPTION, REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { owned } from './own.js';
+import { TYPED, withTyped } from './reading.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
@@ -30,7 +31,7 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
   // Records may be another topic's, so those of the first file stay.
   const next = kind === 'records' && !counted ? scenario : scenarios.withoutRecords(scenario);
   return {
-    ...withFields(scenarios.without(next, [...DESCRIPTION, 'redis.families']), fields),
+    ...withFields(scenarios.without(next, [...DESCRIPTION, 'redis.families', TYPED]), fields),
     typed: [],
     statedFormat: format,
   };
@@ -38,11 +39,12 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
 
 /**
  * @param {Scenario} scenario
- * @param {{input: Input, decision: import('./decide.js').Decision, keys: Uint8Array | null}} change `keys` are those that stay, followed by the input's; `null` if the list is the same
+ * @param {{input: Input, decision: import('./decide.js').Decision, keys: Uint8Array | null, few?: string[]}} change
+ * `keys` are those that stay, followed by the input's; `null` if the list is the same. `few` are the lines of either part, if it is short.
  */
-export function withInput(scenario, { input, decision, keys }) {
-  const { effect, panel, pins } = decision;
-  const { kind, line = '', key, bytes, isFile, isScan, isReread, hadRejected } = input;
+export function withInput(scenario, { input, decision, keys, few = [] }) {
+  const { effect, panel, reading, pins } = decision;
+  const { kind, line = '', key, bytes, isFile, isReread, hadRejected } = input;
   if (effect === 'pin') return { ...scenario, typed: [line, ...scenario.typed] };
   let next = effect === 'join' ? scenario : owned(scenario, decision);
   if (effect === 'replace') next = replaced(next, input);
@@ -51,9 +53,10 @@ export function withInput(scenario, { input, decision, keys }) {
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };
   if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));
-  if (isScan) next = scenarios.without(next, [READING]);
+  if (reading) next = withFields(next, [[READING, reading]]);
+  if (valueOf(linkOf(next), READING) === 'auto') next = withTyped(next, few);
   if (kind === 'recording') {
-    const fields = `${READING}=literal&redis.tags=on&redis.part=&redis.families=`;
+    const fields = 'redis.tags=on&redis.part=&redis.families=';
     next = { ...withLinkText(next, fields), data: { ...next.data, recording: bytes } };
   }
   return panel ? withFields(next, [['panel', panel]]) : next;

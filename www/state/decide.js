@@ -1,9 +1,8 @@
 // What input does to a scenario. The hint before Enter and the change after it both come from `decide`.
 
-import { isBare } from '../base/prefixes.js';
 import { hasColumns } from '../base/table.js';
 import { choosesOtherTopic } from './own.js';
-import { guessesReading } from './prefixes.js';
+import { keepsReading } from './reading.js';
 
 /**
  * @typedef {object} Input A typed line, a paste or a file, once it is classified.
@@ -19,6 +18,7 @@ import { guessesReading } from './prefixes.js';
  * @property {boolean} [isFile]
  * @property {boolean} [isLong] whether a list has more lines than anyone would type
  * @property {boolean} [isScan] whether the keys are complete Redis keys
+ * @property {boolean} [isAsTyped] whether it is a scan in which a key could be taken for an id
  * @property {boolean} [isGuessed] whether the key column is a guess
  * @property {boolean} [isReread] whether it was read before, with other options
  * @property {boolean} [hadRejected] whether the keys lacked rejected rows before it was first read
@@ -41,6 +41,7 @@ import { guessesReading } from './prefixes.js';
  * @property {'all' | 'first' | 'none'} topics those that stay
  * @property {'all' | 'formats' | 'none'} settings those about an example's keys that stay
  * @property {'load' | 'redis' | null} panel the one that opens
+ * @property {'auto' | 'literal' | null} reading the value that `redis.keys` gets
  * @property {boolean} pins whether the key is pinned
  */
 
@@ -59,13 +60,11 @@ function hasRedisKeys({ report }) {
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['effect']} */
-function effectOfKey(situation, { key, known, asked }) {
+function effectOfKey(situation, { known, asked }) {
   const { scenario, report, can } = situation;
   if (typeof known === 'number') return 'pin';
-  if (isExample(situation)) {
-    const isComplete = report.settings.panel === 'redis' && guessesReading(scenario) && key && !isBare(key);
-    return can.authorKeys && hasKeys(situation) && !hasColumns(report) && !isComplete ? 'join' : 'replace-example';
-  }
+  if (isExample(situation))
+    return can.authorKeys && hasKeys(situation) && !hasColumns(report) ? 'join' : 'replace-example';
   const isFile = hasKeys(situation) && (scenario.source === 'file' || hasColumns(report));
   return isFile && !asked ? 'look-up' : 'add';
 }
@@ -123,10 +122,20 @@ function topicsOf({ scenario, report }, { kind, isScan }) {
   return kind === 'table' && !isScan && !needsOthers ? 'first' : 'all';
 }
 
+/** @param {Situation} situation @param {Input} input @param {Decision['effect']} effect @returns {Decision['reading']} */
+function readingOf(situation, { kind, isAsTyped, counted }, effect) {
+  const { scenario, can, listsCommand } = situation;
+  if (!can.keyList || counted) return null;
+  const startsList = effect !== 'add' || !hasKeys(situation);
+  if (kind === 'recording' || (startsList ? isAsTyped : listsCommand)) return 'literal';
+  return keepsReading(scenario, effect === 'replace') ? null : 'auto';
+}
+
 /** @param {Situation} situation @param {Input} input @returns {Decision} */
 export function decide(situation, input) {
   const [effect, { kind, key, fitsFormats }] = [effectOf(situation, input), input];
   const pins = kind === 'key' && (situation.can.authorKeys || /^\s|\s$/.test(key ?? ''));
   const settings = effect === 'add' && !situation.listsCommand ? 'all' : fitsFormats ? 'formats' : 'none';
-  return { effect, topics: topicsOf(situation, input), settings, panel: panelOf(situation, input), pins };
+  const reading = readingOf(situation, input, effect);
+  return { effect, topics: topicsOf(situation, input), settings, panel: panelOf(situation, input), reading, pins };
 }

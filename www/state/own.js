@@ -2,7 +2,7 @@
 
 import { fieldNames, pickFields, splitLink, topicOf, topicsIn } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
-import { hasOtherPrefixes } from './prefixes.js';
+import { appliesOtherPrefixes } from './reading.js';
 import { fromLink, linkOf, withLinkText, withPreferencesOf, without } from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
@@ -10,7 +10,7 @@ import { fromLink, linkOf, withLinkText, withPreferencesOf, without } from './sc
 export const BLANK = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 /** The fields that hold an example's keys, or refer to them. */
 const KEYS =
-  /^(rows|columns|rejected|shares|workload|events|seed|zipf|keys|observed|pin|records\.step|lag\.history|redis\.(linked|families)|\w+\.(seen|key))$/;
+  /^(rows|columns|rejected|shares|workload|events|seed|zipf|keys|observed|pin|records\.step|lag\.history|redis\.(linked|families|typed)|\w+\.(seen|key))$/;
 /** The fields that describe a preset's keys, and go with them unless they are chosen; by the settings that stay. */
 const ABOUT_KEYS = {
   none: /\.(name|format|schema|pattern|salt|salted)$|^redis\.(command|keys)$/,
@@ -53,7 +53,7 @@ export function owned(scenario, { topics, settings }) {
     (field) => !(field.endsWith('.client') ? chosen : scenario.edited).includes(field),
   );
   // An own scenario has other defaults for the join and the reading.
-  const reading = hasOtherPrefixes(link) && topicsIn(link).length > 1 ? [`${READING}=patterns`] : [];
+  const reading = appliesOtherPrefixes(link) ? [`${READING}=patterns`] : [];
   const fields = ['v1:origin=own&rows=&join=keyed', ...reading, `topics=${ids.length}`, ...splitLink(rest.link)];
   return { ...rest, link: `${fields.join('&')}&assumed=${assumed}`, data: { rows: null }, aside: null, example: null };
 }

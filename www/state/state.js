@@ -2,7 +2,7 @@
 
 import { valueOf } from '../base/fields.js';
 import { changed } from './change.js';
-import { withGuessedReading, withTagsKept } from './prefixes.js';
+import { withEditedKeys } from './reading.js';
 import {
   EMPTY,
   PREFERENCES,
@@ -89,11 +89,7 @@ function commit(state, scenario, field, at) {
 function change(state, change) {
   const next = changed(active(state), change);
   if (state.overlay?.kind === 'lesson') return { ...state, overlay: { kind: 'lesson', scenario: next } };
-  const isTab = valueOf(linkOf(next), 'panel') !== valueOf(linkOf(state.scenario), 'panel');
-  const isKeys = next.data !== state.scenario.data || change.type === 'describe';
-  const can = (isTab || isKeys) && change.type !== 'open' ? change.can : undefined;
-  const read = can?.keyList ? withGuessedReading(state.scenario, next, can) : next;
-  const scenario = change.can?.keyList && change.type !== 'open' ? withTagsKept(state.scenario, read) : read;
+  const scenario = change.type === 'type' && change.can?.keyList ? withEditedKeys(next, change.keys) : next;
   if (change.type === 'edit' && PREFERENCES.includes(change.field)) return { ...state, scenario, overlay: null };
   if (change.continues && state.step)
     return commit({ ...state, step: { ...state.step, isOpen: true } }, scenario, '', change.at ?? 0);

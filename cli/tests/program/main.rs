@@ -187,7 +187,7 @@ fn what_is_not_known_is_an_error_with_the_nearest_names() {
         ("v1:b.cleint=java", "Unknown field “b.cleint”. Try one of: b.client"),
         ("panel=maping", "Did you mean mapping?"),
         ("plan.keys=literal", "Try one of: changing, stable."),
-        ("redis.keys=stable", "Try one of: literal, patterns."),
+        ("redis.keys=stable", "Try one of: auto, literal, patterns."),
         ("rollout=later", "Try one of: now, drain, new-topic."),
         ("redis.server=zzzz", "Try one of: redis-7.0, redis-7.4,"),
         ("redis.part=zzzz", "Expected id, last, tag"),

@@ -55,11 +55,12 @@ pub(super) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    /// Ids under patterns have a row for each of their keys if all fit, and otherwise one row.
+    /// In a list with ids, blocks have a row for each of their keys if all fit, and otherwise one row.
     pub fn new(report: &Report, blocks: &'a [Block], pin: Option<u32>, size: [f64; 2]) -> Self {
         let by_key = Self::with(report, blocks, pin, size, false);
         let is_whole = !by_key.omits_keys(report) && by_key.shown.iter().all(|shown| shown.hidden() == 0);
-        if is_whole || report.settings.literal_keys { by_key } else { Self::with(report, blocks, pin, size, true) }
+        let has_ids = !report.settings.literal_keys || report.redis.ids().is_some();
+        if is_whole || !has_ids { by_key } else { Self::with(report, blocks, pin, size, true) }
     }
 
     fn with(

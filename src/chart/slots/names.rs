@@ -10,11 +10,16 @@ use crate::{
 
 /// The columns of the longest name. Each has room for braces, so that the axis stays in place when hash tags are toggled.
 pub(super) fn widest(blocks: &[Block], is_one_row: bool) -> usize {
-    let of = |Member { input, key, .. }: &Member| {
-        let braces = if key.before.is_empty() { "{}".len() } else { 0 };
-        if is_one_row { columns(input) } else { columns(&key.name()) + braces }
-    };
+    if is_one_row {
+        return blocks.iter().map(|block| columns(of_block(block))).max().unwrap_or(0);
+    }
+    let of = |Member { key, .. }: &Member| columns(&key.name()) + if key.before.is_empty() { "{}".len() } else { 0 };
     blocks.iter().flat_map(|block| &block.members).map(of).max().unwrap_or(0)
+}
+
+/// The name of a block that has one row: its part, or else its first input key.
+pub(super) fn of_block(block: &Block) -> &str {
+    block.members.first().filter(|_| block.part.is_empty()).map_or(&block.part, |member| &member.input)
 }
 
 /// The text before, in and after a key's hashed part, in `available` columns. It differs from the `others`.

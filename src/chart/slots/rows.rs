@@ -85,7 +85,7 @@ impl Rows<'_> {
         }
         pen.rect(0.0, area.bottom() - 1.0, area.width, 1.0, theme.line);
         for mark in marks.iter().take(shown.rows()) {
-            self.draw_margins(pen, mark, color(pen, shown.block));
+            self.draw_margins(pen, mark, shown.block);
         }
         if shown.hidden() > 0 {
             let text = fill(pen.look.labels.more_values(), &number::count(shown.hidden(), &pen.look.labels));
@@ -117,12 +117,12 @@ impl Rows<'_> {
         pen.hits.add_rect(pick, rect, Layer::Back, rect.y as u32);
     }
 
-    /// The name and the slot number, or only the id if its keys share a row.
-    fn draw_margins(&self, pen: &mut Pen, Mark { member, row, .. }: &Mark, color: Rgb) {
-        let (layout, y) = (self.layout, row.center_y());
+    /// The name and the slot number, or only the id or part if a block has one row.
+    fn draw_margins(&self, pen: &mut Pen, Mark { member, row, .. }: &Mark, block: &Block) {
+        let (layout, y, color) = (self.layout, row.center_y(), color(pen, block));
         let font = if self.states.is_typed(member.id) { layout.name_font.bold() } else { layout.name_font };
         let Some(right) = layout.numbers_right else {
-            let id = key_labels::fit(self.report, &member.input, layout.name_columns());
+            let id = key_labels::fit(self.report, names::of_block(block), layout.name_columns());
             return pen.text_left((0.0, y), font, pen.theme.ink, &id);
         };
         names::draw(pen, (0.0, y), font, &names::fit(&member.key, &self.names, layout.name_columns()));
@@ -185,7 +185,11 @@ impl Rows<'_> {
         let (template, counts) = if shown_groups < groups && !redis.is_small() {
             (labels.groups_shown(), [shown_groups, groups])
         } else {
-            let template = if self.report.settings.literal_keys { labels.keys_shown() } else { labels.shown_of() };
+            let template = if self.report.settings.literal_keys && redis.ids().is_none() {
+                labels.keys_shown()
+            } else {
+                labels.shown_of()
+            };
             (template, [selection::input_keys(shown), redis.input_keys()])
         };
         let [shown, all] = counts.map(|count| number::count(count, labels));
@@ -194,7 +198,7 @@ impl Rows<'_> {
 }
 
 /// Blue in one slot, orange in several, and ink for a key without a group.
-const fn color(pen: &Pen, block: &Block) -> Rgb {
+pub(super) const fn color(pen: &Pen, block: &Block) -> Rgb {
     match block.slot {
         _ if !block.is_group() => pen.theme.ink,
         Some(_) => pen.theme.on,

@@ -72,8 +72,11 @@ pub(super) fn input_keys(shown: &[Shown]) -> u32 {
 
 /// Whether each of the scenario's keys is in one of these blocks, with a row or among the further keys of a group.
 pub(super) fn has_all_keys<'a>(report: &Report, blocks: impl Iterator<Item = &'a Block>) -> bool {
-    let input_keys = |block: &Block| if report.settings.literal_keys { block.keys } else { 1 };
-    blocks.filter(|block| !block.has_key(YourKey::ID)).map(input_keys).sum::<u32>() >= report.redis.input_keys()
+    let keys = |block: &Block| {
+        let yours = block.members.iter().filter(|member| member.id == YourKey::ID).count() as u32;
+        if report.settings.literal_keys { block.keys - yours } else { u32::from(yours == 0) }
+    };
+    blocks.map(keys).sum::<u32>() >= report.redis.literal_keys()
 }
 
 /// The reasons to show a block, the strongest first. The lesser rank is shown first.

@@ -12,7 +12,7 @@ use crate::{
         KeyRow, Pick, Placements, Report,
         evidence::{Weighted, partitions_of_keys},
         panel::change::before_and_after_scenario,
-        redis::list::RedisKeys,
+        redis::{Naming, list::slots},
         weight,
     },
     scenario::{Panel, Scenario, TopicId, rows, table::search::Match},
@@ -112,14 +112,14 @@ impl Report {
             } else {
                 Rc::clone(&found.ids)
             };
-            let (owners, redis) = (shown.known_owners(), RedisKeys::new(placements.scenario, &shown.redis));
+            let (owners, redis) = (shown.known_owners(), Naming::new(placements.scenario, &shown.redis));
             let listed_key = |id: &u32| {
                 let mut row = row(placements, &owners, *id);
                 let key = placements.get(*id);
                 if let Some(name) = key.and_then(|key| redis.new_name(key.key)) {
                     row.key = Some(name);
                 }
-                ListedKey::new(row, key.map(|key| redis.slots(key.key, key.key_b)).unwrap_or_default())
+                ListedKey::new(row, key.map(|key| slots(&redis.of_listed([key.key, key.key_b]))).unwrap_or_default())
             };
             let range = query.from as usize..query.to as usize;
             let mut rows: Vec<_> = ids.iter().skip(range.start).take(range.len()).map(listed_key).collect();
@@ -128,7 +128,7 @@ impl Report {
             }
             let draft = shown.draft(placements.scenario, query.text.as_bytes()).filter(|_| found.known.is_none());
             let mut draft =
-                draft.zip(key_of(&query.text)).map(|(row, key)| ListedKey::new(row, redis.slots(&key, &key)));
+                draft.zip(key_of(&query.text)).map(|(row, key)| ListedKey::new(row, slots(&redis.of_new(&key))));
             let top: Vec<_> = ids.iter().take(REFERENCE_KEYS).map(listed_key).collect();
             add_labels(rows.iter_mut().chain(&mut draft).collect(), &top, query.columns as usize);
 
@@ -197,7 +197,7 @@ impl Report {
                 )
             }
             Some(Pick::Master { master }) => {
-                RedisKeys::new(placements.scenario, &self.redis)
+                Naming::new(placements.scenario, &self.redis)
                     .on_master(master, placements, |is_listed| ranked(rows, null_key_row, |row| is_listed[row]))
             }
             _ => ALL.once((rows.cache(), query.first.clone()), budget, rows.len(), || {

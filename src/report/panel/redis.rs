@@ -318,7 +318,7 @@ fn balance(redis: &RedisReport) -> Balance {
     let objection = redis.objection();
     // A few typed tenants or queues say nothing about how many there are.
     let is_plausible = objection.is_some_and(|one| one.flaw == TagFlaw::Regroups)
-        || tries_other_part && tag.is_some_and(|tag| 2 * tag.keys <= redis.input_keys());
+        || tries_other_part && tag.is_some_and(|tag| 2 * tag.keys <= redis.literal_keys());
     match redis.balance() {
         _ if objection.is_some_and(|one| one.is_problem() && one.together.len() > 1) => Balance::HotTag,
         _ if redis.is_never_hot() || is_plausible && redis.is_small() && !redis.is_weighted() => Balance::TooFewKeys,
@@ -357,16 +357,22 @@ pub(crate) fn busiest_share(redis: &RedisReport) -> Option<f64> {
     redis.masters.iter().filter_map(|master| master.share).reduce(f64::max)
 }
 
-/// The answer for complete keys. Their groups are judged only once the user has picked a part or renamed the keys.
+/// The answer for complete keys. Guessed groups are judged only once the user has picked a part or renamed the keys.
 fn literal_keys(redis: &RedisReport) -> RedisAnswer {
-    let judged =
-        redis.tagging.as_ref().filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0));
+    let judged = redis
+        .tagging
+        .as_ref()
+        .filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0 || tagging.ids.is_some()));
     let asks = redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on && tagging.question().is_some());
     let replay = redis.tagging.as_ref().and_then(|tagging| tagging.replay.as_ref());
     match (balance(redis), judged) {
         _ if replay.is_some_and(|replay| replay.failing > 0) => RedisAnswer::GroupsSpanSlots,
         _ if replay.iter().flat_map(|replay| &replay.obstacles).any(|obstacle| obstacle.kind.is_failure()) => {
             RedisAnswer::HasObstacle
+        }
+        // An id's keys are a group for certain.
+        (_, Some(tagging)) if tagging.ids.is_some() && !tagging.is_on && tagging.split > 0 => {
+            RedisAnswer::GroupsSpanSlots
         }
         (balance @ (Balance::Uneven | Balance::HotTag), _) => RedisAnswer::LiteralKeys(balance),
         _ if redis.objection().is_some_and(redis::Objection::is_problem) => RedisAnswer::GroupsSpanSlots,

@@ -80,11 +80,22 @@ impl Report {
             |tagging| tagging.blocks.clone(),
         );
         let mut first: Vec<_> = self.your_redis_row().map(Block::of_row).into_iter().collect();
+        let partner = redis.tagging.as_ref().and_then(|tagging| tagging.reader_key.as_ref()?.joins);
+        if let Some(group) = partner.and_then(|id| blocks.iter_mut().find(|block| block.has_key(id)))
+            && let Some(yours) = first.pop().and_then(|block| block.members.into_iter().next())
+        {
+            group.slot = group.slot.filter(|slot| *slot == yours.key.slot);
+            group.keys += 1;
+            group.members.push(yours);
+        }
         // Beside groups, a typed key would be drawn without its own.
         let typed = self.typed.iter().copied().filter(|_| redis.tagging.as_ref().is_none_or(|tags| tags.groups == 0));
         for id in typed.take(SMALL_LIST as usize).chain(pin) {
-            if !first.iter().chain(&blocks).any(|block| block.has_key(id)) {
-                first.extend(redis.rows.iter().chain(&redis.spoken).find(|row| row.id == id).map(Block::of_row));
+            let Some(row) = redis.rows.iter().chain(&redis.spoken).find(|row| row.id == id) else { continue };
+            // A Redis key that is also an id's name is drawn as that.
+            let is_name = |member: &Member| redis.ids().is_some() && row.keys == [member.key.clone()];
+            if !first.iter().chain(&blocks).any(|block| block.has_key(id) || block.members.iter().any(is_name)) {
+                first.push(Block::of_row(row));
             }
         }
         blocks.splice(..0, first);

@@ -29,6 +29,7 @@ mod shapes;
 
 pub(crate) use basis::Basis;
 pub(crate) use entities::Profile;
+pub(super) use formats::is_time;
 pub(crate) use plan::{Flaw, Objection, Plan, Reason, Row, Tag};
 
 /// Stands for an id in a shape or template. Neither placeholder occurs in UTF-8.
@@ -46,16 +47,52 @@ pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
     rows.cell(row, 0).map(key::text)
 }
 
-/// Tags the keys of one command by their suggested id, and the words that precede it in all of them, as in `{user:1}:cart`.
-///
-/// `None` if they may belong to several entities.
-pub(super) fn tag_as_one_group(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
+/// The parts of a key between its colons and slashes, or else between its strongest punctuation.
+pub(super) fn whole_parts(key: &[u8]) -> impl Iterator<Item = Range<usize>> {
+    let is_separator = |byte: &u8| b":/".contains(byte);
+    let parts: Vec<_> = if key.iter().any(is_separator) {
+        let ends = (0..=key.len()).filter(|at| key.get(*at).is_none_or(is_separator));
+        ends.scan(0, |start, end| Some(core::mem::replace(start, end + 1)..end)).collect()
+    } else {
+        parts::split(key).into_iter().map(|part| part.range).collect()
+    };
+    parts.into_iter().filter(|part| !part.is_empty())
+}
+
+/// The ids in a key that has other text too.
+fn inner_ids(key: &[u8]) -> impl Iterator<Item = &[u8]> {
+    parts::split(key).into_iter().filter_map(|part| key.get(part.id?)).filter(|id| id.len() < key.len())
+}
+
+pub(super) fn has_inner_id(key: &[u8]) -> bool {
+    inner_ids(key).next().is_some()
+}
+
+/// Whether the rules would tag an id inside the first key, and so group it with the second, if there were no other keys.
+pub(super) fn are_grouped_by_id(key: &[u8], other: &[u8]) -> bool {
+    if !inner_ids(key).any(|id| other.windows(id.len()).any(|text| text == id)) {
+        return false;
+    }
+    let plan = plan_of(&[key, other]);
+    let other_tag = plan.find(other).map(|tag| BareKey::new(other).name[tag.range].to_vec());
+    plan.inner_id(key).is_some_and(|id| Some(id) == other_tag.as_deref())
+}
+
+/// The suggestion for a few keys.
+fn plan_of(keys: &[&[u8]]) -> Plan {
     let mut table = Table::new([""]);
     let distinct: BTreeSet<&[u8]> = tree_of(keys.iter().copied());
     for key in distinct {
         table.push([Some(key)], Weight::ONE);
     }
-    let plan = Plan::new(Budget::unlimited(|budget| Profile::of(&table, budget)), &[]);
+    Plan::new(Budget::unlimited(|budget| Profile::of(&table, budget)), &[])
+}
+
+/// Tags the keys of one command by their suggested id, and the words that precede it in all of them, as in `{user:1}:cart`.
+///
+/// `None` if they may belong to several entities.
+pub(super) fn tag_as_one_group(keys: &[&[u8]]) -> Option<Vec<Vec<u8>>> {
+    let plan = plan_of(keys);
     let ids: Vec<_> = keys.iter().map(|key| Some((*key, plan.tagged_id(key)?))).collect::<Option<_>>()?;
     // A key's tag with this many more bytes before it, if a word starts there.
     let widened = |(key, id): &(&[u8], Range<usize>), extra: usize| {

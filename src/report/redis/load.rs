@@ -6,7 +6,7 @@
 use alloc::{string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, Placements, Rename, is_one_slot, label};
+use super::{Owners, is_one_slot, label};
 use crate::{
     order::descending,
     redis::{SLOTS, Slot, cluster::Cluster},
@@ -156,8 +156,8 @@ impl Load {
             .collect()
     }
 
-    /// The slots with the most traffic, busiest first. `placements` gives the input key of a row.
-    pub fn busiest_slots(&self, owners: &Owners, placements: &Placements, rename: &Rename) -> Vec<SlotRow> {
+    /// The slots with the most traffic, busiest first. `key_of` gives the key of a row.
+    pub fn busiest_slots(&self, owners: &Owners, key_of: &dyn Fn(u32) -> Option<Vec<u8>>) -> Vec<SlotRow> {
         let to_slot_row = |index: u32| {
             let slot = Slot::new(index as u16)?;
             let totals = self.by_slot.get(index as usize).filter(|totals| totals.keys > 0)?;
@@ -166,7 +166,7 @@ impl Load {
                 master: owners.of(slot),
                 keys: totals.keys,
                 share: share(totals.weight, self.total),
-                key: label(&rename.apply(placements.get(totals.heaviest_row)?.key)),
+                key: label(&key_of(totals.heaviest_row)?),
             })
         };
         let busiest_first = descending(self.by_slot.iter().map(|totals| totals.weight));

@@ -13,4 +13,13 @@ impl Report {
         let prefixes = [settings.pattern_a.strip_suffix(PLACEHOLDER)?, settings.pattern_b.strip_suffix(PLACEHOLDER)?];
         (settings.is_own && are_set && settings.more_patterns.is_empty()).then_some(prefixes)
     }
+
+    /// The prefixes of the ids, unless the user has changed them.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(crate) fn assumed_prefixes(&self) -> Option<[&str; 2]> {
+        let in_settings = [&self.settings.pattern_a, &self.settings.pattern_b];
+        let patterns = self.redis.ids().map_or(in_settings, |ids| ids.patterns.each_ref()).map(|pattern| &**pattern);
+        (patterns == crate::scenario::literal::ASSUMED_PATTERNS)
+            .then(|| patterns.map(|pattern| pattern.trim_end_matches(PLACEHOLDER)))
+    }
 }

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::{
     Block, Owners,
     families::{Basis, Objection, Plan, Profile, key_at},
+    ids::Names,
     slots::SlotsByStrategy,
 };
 use crate::{
@@ -16,7 +17,7 @@ use crate::{
     report::label,
     scenario::{
         Scenario, Table,
-        tagging::{BareKey, MAX_TAGGED_KEYS, Part},
+        tagging::{BareKey, Part},
     },
 };
 
@@ -24,6 +25,7 @@ mod blocks;
 mod family_rows;
 mod groups;
 mod key_parts;
+mod reader;
 mod rename;
 mod replay;
 
@@ -31,6 +33,7 @@ use blocks::Blocks;
 use family_rows::Listing;
 pub use family_rows::{FamilyChoice, FamilyPart, FamilyRow};
 use groups::{Groups, Renamed};
+use reader::ReaderKey;
 pub(crate) use rename::Rename;
 use rename::Selector;
 pub(crate) use replay::Replay;
@@ -70,6 +73,18 @@ pub struct TaggingReport {
     pub families: Vec<FamilyRow>,
     /// The number of further rows.
     pub more_families: u32,
+    /// The keys that are read as ids, if there are any. The other numbers here count the Redis keys that they give.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
+    pub(crate) ids: Option<IdReport>,
+    /// Whether each key has its own reading.
+    #[serde(skip)]
+    pub(crate) is_auto: bool,
+    /// The number of keys in groups.
+    #[serde(skip)]
+    pub(crate) grouped_keys: u32,
+    #[serde(skip)]
+    pub(crate) reader_key: Option<ReaderKey>,
     /// Whether `redis.tags` has a tag to add or remove.
     #[serde(skip)]
     pub(crate) can_rename: bool,
@@ -115,7 +130,15 @@ impl TaggingReport {
 
     /// Whether keys get tags that neither the user nor commands at hand have asked for.
     pub(crate) fn is_unconfirmed(&self) -> bool {
-        self.is_on && self.renamed > 0 && !self.is_picked && !self.families.iter().any(FamilyRow::is_confirmed)
+        let has_only_certain_tags = self.ids.is_some() && self.families.iter().all(FamilyRow::is_alone);
+        let is_asked = self.is_picked || self.families.iter().any(FamilyRow::is_confirmed);
+        self.is_on && self.renamed > 0 && !has_only_certain_tags && !is_asked
+    }
+
+    /// Whether every group is the two keys of an id.
+    #[cfg(feature = "say")]
+    pub(crate) fn has_only_pairs(&self) -> bool {
+        self.ids.as_ref().is_some_and(|ids| self.groups == ids.count && self.grouped_keys == 2 * ids.count)
     }
 
     /// The number of groups that the chart and the text are about, and of those that are split.
@@ -135,6 +158,38 @@ impl TaggingReport {
     /// The first row that is not tagged until the user chooses.
     pub(crate) fn question(&self) -> Option<&FamilyRow> {
         self.families.iter().find(|row| row.asks())
+    }
+}
+
+/// The input keys that get the key patterns under `redis.keys=auto`.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct IdReport {
+    pub count: u32,
+    /// The patterns of the link fields `redis.a` and `redis.b`.
+    pub patterns: [String; 2],
+    /// The number of distinct Redis keys in the whole list.
+    pub keys: u32,
+    /// The number of patterns.
+    #[serde(skip)]
+    pub names_each: usize,
+    /// The slot of the only input key without a pattern.
+    #[serde(skip)]
+    pub only_slot: Option<u16>,
+}
+
+impl IdReport {
+    fn of(scenario: &Scenario, names: &Names) -> Option<Self> {
+        let redis = scenario.redis_for_ids()?;
+        let only_key = key_at(&scenario.rows, 0).filter(|_| scenario.rows.len() == 1);
+        Some(Self {
+            count: names.ids.count(),
+            names_each: redis.patterns().count(),
+            patterns: [redis.pattern_a, redis.pattern_b],
+            keys: names.all.len() as u32,
+            only_slot: only_key.map(|key| slot(&key).get()),
+        })
     }
 }
 
@@ -188,6 +243,10 @@ pub struct GroupMember {
 
 /// The finished jobs of the what-if.
 pub(super) struct WhatIf {
+    /// The Redis keys: the scenario's rows, or their names if some are ids.
+    keys: Rc<Table>,
+    pub names: Option<Rc<Names>>,
+    selector: Selector,
     plan: Arc<Plan>,
     /// `None` if the user selects one part for all keys.
     listing: Option<Rc<Listing>>,
@@ -196,6 +255,7 @@ pub(super) struct WhatIf {
     today: Rc<Renamed>,
     replay: Option<Replay>,
     is_on: bool,
+    is_small: bool,
     can_rename: bool,
     objection: Option<Objection>,
     pub rename: Rename,
@@ -204,17 +264,25 @@ pub(super) struct WhatIf {
 }
 
 impl WhatIf {
-    /// `None` unless the Redis panel is open on literal keys, and they are within the limit.
+    /// `None` unless the Redis panel is open on literal keys, or a closed one has ids, and they are within the limit.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
         static PLAN: Job<(Basis, Vec<String>), Arc<Plan>> = Job::with_cache_size(2);
-        let (rows, options) = (&*scenario.rows, scenario.tagging());
-        if !scenario.lists_literal_keys() || rows.is_empty() || rows.len() > MAX_TAGGED_KEYS {
+        // Other panels name the slot of an only key as it is typed.
+        let is_wanted = scenario.lists_literal_keys() || scenario.reads_each_key() && scenario.rows.len() > 1;
+        if !is_wanted || !scenario.can_tag() {
             return Ok(None);
         }
+        let names = Names::of(scenario, budget)?;
+        if names.is_none() && !scenario.lists_literal_keys() {
+            return Ok(None);
+        }
+        let (options, ids) = (scenario.tagging(), names.as_ref().map(|names| &names.ids));
+        let (rows, guessed) =
+            names.as_ref().map_or((&scenario.rows, &scenario.rows), |names| (&names.all, &names.others));
         let choices = if options.part.is_some() { &[] } else { scenario.family_choices() };
         let plan_on = |basis: Basis| {
             let compute = || {
-                let keys = basis.all_keys(&scenario.rows, budget)?;
+                let keys = basis.all_keys(guessed, budget)?;
                 Ok(Arc::new(Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?))
             };
             PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)
@@ -223,18 +291,20 @@ impl WhatIf {
         let plan = plan_on(Basis::of(scenario, options.is_on == Some(true)))?;
         let plan_when_on = plan_on(Basis::of(scenario, true))?;
         let are_tagged = match options.part {
+            _ if ids.is_some() => false,
             Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
             None => plan.is_mostly_tagged() && !plan.adds_tags(),
         };
         let is_on = options.is_on.unwrap_or(are_tagged);
-        let selector = options.part.map_or_else(|| Selector::Families(Arc::clone(&plan)), Selector::Part);
-        let adds_tags = options.part.map_or(plan.adds_tags(), |part| part != Part::Tag);
+        let selector_for = |plan| options.part.map_or(Selector::Families(plan), Selector::Part).after(ids);
+        let selector = selector_for(Arc::clone(&plan));
+        let adds_tags = ids.is_some() || options.part.map_or(plan.adds_tags(), |part| part != Part::Tag);
         let rename = match (is_on, are_tagged) {
             (true, _) if adds_tags => Rename::Tag(selector.clone()),
             (false, true) => Rename::Untag,
             _ => Rename::Keep,
         };
-        let listing = options.part.is_none().then(|| Listing::of(rows, &plan, budget)).transpose()?;
+        let listing = options.part.is_none().then(|| Listing::of(rows, &plan, ids, budget)).transpose()?;
         let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
         let today = Renamed::of(rows, &groups, (&selector, &Rename::Keep), budget)?;
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
@@ -243,12 +313,9 @@ impl WhatIf {
         let is_free_choice = (options.part.is_some() || plan.has_choice())
             && plan.basis == Basis::Names
             && scenario.redis.command.is_none();
-        let objection = if is_free_choice && groups.keys <= SMALL_LIST {
-            plan.review(rows, &|key| selector.find(key))
-        } else {
-            None
-        };
-        Ok(Some(Self {
+        let is_small = names.as_ref().map_or(groups.keys, |_| scenario.rows.len() as u32) <= SMALL_LIST;
+        let mut what_if = Self {
+            keys: Rc::clone(rows),
             plan,
             listing,
             groups,
@@ -257,10 +324,37 @@ impl WhatIf {
             replay,
             is_on,
             can_rename: adds_tags || are_tagged || options.part.is_none() && plan_when_on.adds_tags(),
-            when_on: Rename::Tag(options.part.map_or(Selector::Families(plan_when_on), Selector::Part)),
-            objection,
+            when_on: Rename::Tag(selector_for(plan_when_on)),
+            objection: None,
+            is_small,
             rename,
-        }))
+            selector,
+            names,
+        };
+        if is_free_choice && is_small {
+            let Self { keys, plan, selector, .. } = &what_if;
+            let guessed: Vec<_> = (0..keys.len() as u32).filter(|row| !what_if.has_id(*row)).collect();
+            what_if.objection = plan.review(keys, &guessed, &|key| selector.find(key));
+        }
+        Ok(Some(what_if))
+    }
+
+    /// Whether the key in a row has a listed id.
+    fn has_id(&self, row: u32) -> bool {
+        self.names
+            .as_ref()
+            .zip(key_at(&self.keys, row as usize))
+            .is_some_and(|(names, key)| names.ids.find(&key).is_some())
+    }
+
+    /// The id of the input key that has the key in a row.
+    fn input_row(&self, row: u32) -> u32 {
+        self.names.as_ref().map_or(row, |names| names.input_row(row))
+    }
+
+    /// The key in a row, under its new name.
+    pub fn new_name(&self, row: u32) -> Option<Vec<u8>> {
+        Some(self.rename.apply(&key_at(&self.keys, row as usize)?).into())
     }
 
     /// The slots of the keys under their new names.
@@ -274,7 +368,8 @@ impl WhatIf {
     }
 
     pub fn report(&self, scenario: &Scenario, owners: &Owners, pinned: Option<u32>) -> TaggingReport {
-        let (rows, Self { plan, listing, groups, renamed, .. }) = (&*scenario.rows, self);
+        let (rows, Self { plan, listing, groups, renamed, .. }) = (&*self.keys, self);
+        let pinned = pinned.and_then(|row| self.names.as_ref().map_or(Some(row), |names| names.name_row(row)));
         let preselected = key_parts::suggested(plan);
         let picked = scenario.tagging().part;
         let part = picked.unwrap_or(preselected);
@@ -283,6 +378,15 @@ impl WhatIf {
             .and_then(|row| groups.listed_row(groups.of_key(row)?))
             .or_else(|| listing.as_ref()?.row_of(pinned_key.as_deref()?));
         let blocks = Blocks { what_if: self, rows, owners };
+        let mut blocks =
+            if self.is_small { blocks.of_small_list(scenario) } else { blocks.of_large_list(scenario, pinned) };
+        let reader_key = scenario.yours.as_ref().and_then(|key| self.reader_key(key, &blocks));
+        for member in blocks.iter_mut().flat_map(|block| &mut block.members) {
+            member.id = self.input_row(member.id);
+            member.input = label(&key_at(&scenario.rows, member.id as usize).unwrap_or_default());
+        }
+        let mut objection = self.objection.clone();
+        objection.iter_mut().flat_map(Objection::ids_mut).for_each(|id| *id = self.input_row(*id));
         let group = |index: u32| KeyGroup {
             name: label(groups.name(index)),
             keys: groups.counter.groups[index as usize].keys,
@@ -315,13 +419,13 @@ impl WhatIf {
             replay: self.replay.clone(),
             is_from_names: plan.basis == Basis::Names,
             linked_families: self.replay.is_some().then(|| plan.linked_families()),
-            blocks: if groups.keys <= SMALL_LIST {
-                blocks.of_small_list(scenario)
-            } else {
-                blocks.of_large_list(scenario, pinned)
-            },
+            blocks,
             pinned_family,
-            objection: self.objection.clone(),
+            objection,
+            ids: self.names.as_ref().and_then(|names| IdReport::of(scenario, names)),
+            is_auto: scenario.reads_each_key(),
+            grouped_keys: groups.shared_keys,
+            reader_key,
         }
     }
 
@@ -338,7 +442,7 @@ impl WhatIf {
         for ((&id, key), mut own) in ids.iter().zip(&keys).zip(split) {
             own.retain(|segment| !common.contains(segment));
             members.push(GroupMember {
-                id,
+                id: self.input_row(id),
                 label: label(&own.join(&b':')),
                 slot: slot(&self.rename.apply(key)).get(),
                 slot_today: slot(key).get(),

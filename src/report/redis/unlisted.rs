@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{Rename, families::key_at};
+use super::{Naming, Rename, families::key_at};
 use crate::{
     redis::typed,
     report::Report,
@@ -15,7 +15,9 @@ impl Report {
         let is_headline = scenario.evaluates_command() && self.observations().is_none();
         let text = scenario.redis.command.as_ref().filter(|_| is_headline)?;
         // Under patterns, the list has ids instead of Redis keys.
-        let is_listed = |key| scenario.has_literal_keys() && scenario.rows.search(key, 0).contains(&Match::Whole);
+        let names = Naming::new(scenario, &self.redis).names;
+        let listed = names.as_ref().map_or(&scenario.rows, |names| &names.all);
+        let is_listed = |key| scenario.has_literal_keys() && listed.search(key, 0).contains(&Match::Whole);
         let keys = scenario.keys_of(text);
         if keys.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())).all(is_listed) {
             return None;

@@ -7,8 +7,8 @@ use super::state::{self, HashState, HashStep, KeyExcerpt};
 use crate::{
     hash::crc16,
     redis,
-    report::{Placements, RedisReport, label},
-    scenario::{Redis, Scenario},
+    report::{Placements, RedisReport, label, redis::Naming},
+    scenario::Scenario,
 };
 
 /// The computation of a Redis slot. It is [`TraceReport::slot`](super::TraceReport::slot).
@@ -46,11 +46,9 @@ pub struct SlotKey {
 }
 
 pub(super) fn report(scenario: &Scenario, placements: &Placements, key: &[u8], cluster: &RedisReport) -> SlotTrace {
-    let settings = scenario.effective_redis();
-    let names_of = |key: &[u8]| -> Vec<_> {
-        settings.patterns().map(|pattern| Redis::fill(pattern, key, settings.tags)).collect()
-    };
-    let mut names = names_of(key).into_iter();
+    let naming = Naming::new(scenario, cluster);
+    let names_of = |key: &[u8]| naming.of_listed([key; 2]);
+    let mut names = if scenario.yours.is_some() { naming.of_new(key) } else { names_of(key) }.into_iter();
     let name = names.next().unwrap_or_else(|| key.into());
     let other = scenario.trace.compare.clone().or_else(|| {
         let heaviest: Vec<_> = placements.ranked().keys().take(2).flat_map(|other| names_of(other.key)).collect();

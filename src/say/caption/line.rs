@@ -12,7 +12,7 @@ use crate::{
     },
     say::{
         Text, Voice, all_clear, assumed, conditional,
-        panel::{asks_for_input, diagnoses_cluster_output, is_editable, yields_to_records},
+        panel::{asks_for_input, diagnoses_cluster_output, is_editable, redis::counts, yields_to_records},
     },
     scenario::{
         Panel,
@@ -32,7 +32,7 @@ pub(super) fn result(voice: &Voice) -> Text {
         _ if has_condition || voice.report.reservation(voice.panel).is_some() => None,
         Panel::Mapping => mapping(voice),
         Panel::Load => load(voice),
-        Panel::Redis => redis(voice),
+        Panel::Redis => counts::overloaded_result(voice).or_else(|| redis(voice)),
         Panel::Trace => flipped_bits(voice),
         Panel::Records => resize(voice).or_else(|| join(voice)),
         _ => None,

@@ -29,6 +29,7 @@ use crate::{
 
 mod checks;
 mod commands;
+pub(in crate::say) mod counts;
 mod families;
 mod groups;
 mod headline;
@@ -184,7 +185,9 @@ fn has_bare_argument(row: &CommandRow) -> bool {
 
 /// The ids of the tables that the panel displays.
 fn shown_tables(voice: &Voice) -> &'static [&'static str] {
-    if voice.report.redis.what_if().is_some() {
+    if voice.report.redis.ids().is_some() {
+        &["redis", "masters", "redis-slots", "redis-hot-tags"]
+    } else if voice.report.redis.what_if().is_some() {
         &["redis-renames", "masters", "redis-slots", "redis-hot-tags"]
     } else if voice.report.settings.literal_keys {
         &["redis-keys", "masters", "redis-slots", "redis-hot-tags"]

@@ -124,7 +124,8 @@ pub(super) const FIELDS: &[Field] = &[
     list("steps", MAX_STEPS),
     integer("step", 0, MAX_STEPS as u32),
     // Redis
-    field("redis.keys", choice_of!("literal", "patterns")),
+    field("redis.keys", choice_of!("auto", "literal", "patterns")),
+    text("redis.typed").holds(UserData::Keys),
     field("redis.a", Values::Template { max: MAX_REDIS_PATTERN }),
     field("redis.b", Values::Template { max: MAX_REDIS_PATTERN }),
     list("redis.more", MAX_MORE_PATTERNS),

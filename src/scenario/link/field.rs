@@ -26,7 +26,7 @@ use crate::{
     },
 };
 
-/// What an issue calls a setting that is chosen automatically while no link sets it, as the theme is.
+/// The value of a setting that is chosen automatically, as the theme is while no link sets it.
 const AUTOMATIC: &str = "auto";
 
 const ALL_SLOTS: [u16; 2] = [0, SLOTS - 1];
@@ -34,8 +34,9 @@ const ALL_SLOTS: [u16; 2] = [0, SLOTS - 1];
 pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issues: &mut Vec<Issue>) {
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
-    let Scenario { join, change, plan, replay, load_of_b, consumers, share_group, literal_keys, redis, view, .. } =
-        scenario;
+    // Where each key has its own reading, one switch tags all.
+    let field = if field == "tags" && scenario.reads_each_key() { "redis.tags" } else { field };
+    let Scenario { join, change, plan, replay, load_of_b, consumers, share_group, redis, view, .. } = scenario;
     match field {
         "change" if text.is_empty() => change.count = None,
         "change" => {
@@ -80,7 +81,8 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         "masters" => {
             redis.masters = number(field, text, (1, MAX_MASTERS.into()), redis.masters.into(), issues) as u16;
         }
-        "redis.keys" => flag(field, text, ["patterns", "literal"], literal_keys.get_or_insert_default(), issues),
+        "redis.keys" => reading(field, text, scenario, issues),
+        "redis.typed" => scenario.later_mut().typed_lines = bytes,
         "redis.tags" | "redis.part" => tagging(field, text, scenario.tagging_mut(), issues),
         "redis.families" => *scenario.family_choices_mut() = family_choices(field, text, MAX_FAMILY_CHOICES, issues),
         "redis.linked" => *scenario.linked_families_mut() = family_choices(field, text, MAX_LINKED_FAMILIES, issues),
@@ -133,6 +135,21 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         "yours" => scenario.yours = (!value.is_empty()).then_some(bytes),
         "pin" => view.pin = (!value.is_empty()).then_some(bytes),
         _ => issue::record(issues, "link", "unknown-field", field, ""),
+    }
+}
+
+/// Reads `redis.keys`.
+fn reading(field: &str, text: &str, scenario: &mut Scenario, issues: &mut Vec<Issue>) {
+    if text == AUTOMATIC {
+        (scenario.literal_keys, scenario.later_mut().reads_each_key) = (Some(true), true);
+        if core::mem::take(&mut scenario.redis.tags) {
+            scenario.tagging_mut().is_on.get_or_insert(true);
+        }
+    } else if scenario.reads_each_key() && !["patterns", "literal"].contains(&text) {
+        choice(field, text, None, AUTOMATIC, issues);
+    } else {
+        scenario.later_mut().reads_each_key = false;
+        flag(field, text, ["patterns", "literal"], scenario.literal_keys.get_or_insert_default(), issues);
     }
 }
 

@@ -16,6 +16,7 @@ use super::{
     topics,
 };
 use crate::{
+    judge::keys::SMALL_LIST,
     partitioner::PartitionCount,
     percent::encode,
     scenario::{
@@ -108,11 +109,16 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let (redis, usual) = (&scenario.redis, &standard.redis);
     out.number("masters", redis.masters.into(), usual.masters.into());
     out.put("tags", "on", !redis.tags);
-    out.text(
-        "redis.keys",
-        scenario.literal_keys.map_or("", |literal| if literal { "literal" } else { "patterns" }),
-        "",
-    );
+    let reading = match scenario.literal_keys {
+        None => "",
+        Some(_) if scenario.reads_each_key() => "auto",
+        Some(true) => "literal",
+        Some(false) => "patterns",
+    };
+    out.text("redis.keys", reading, "");
+    // In a short list, every key has its own reading.
+    let is_long = scenario.reads_each_key() && data.len() > SMALL_LIST as usize;
+    out.put("redis.typed", &encode(scenario.typed_lines(), PLAIN), !is_long || scenario.typed_lines().is_empty());
     out.text("redis.tags", scenario.tagging().is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
     out.text("redis.part", &scenario.tagging().part.map(Part::id).unwrap_or_default(), "");
     for (field, entries) in

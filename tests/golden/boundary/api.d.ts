@@ -391,7 +391,9 @@ export interface Companion {
     panel: string;
     chart: string;
     caption: string;
+    remark: string;
     isHot: boolean;
+    tags: TagSwitch | undefined;
 }
 
 export interface ComparedKey {
@@ -690,6 +692,12 @@ export interface HotTag {
     master: number | null;
     keys: number;
     share: number | null;
+}
+
+export interface IdReport {
+    count: number;
+    patterns: [string, string];
+    keys: number;
 }
 
 export interface Issue {
@@ -995,6 +1003,7 @@ export interface ParsedLine {
     name: string;
     key: string | null;
     isCommand: boolean;
+    isId: boolean;
     share: number | null;
     like: string | null;
     issue: string;
@@ -1413,6 +1422,12 @@ export interface TagRow {
     busiestMaster: number | null;
 }
 
+export interface TagSwitch {
+    field: string;
+    isOn: boolean;
+    hasEffect: boolean;
+}
+
 export interface TagTarget {
     isCommand: boolean;
     tagged: string | null;
@@ -1421,6 +1436,7 @@ export interface TagTarget {
     transaction: string | null;
     family: number | null;
     guessed: boolean[];
+    mayHaveIds: boolean;
 }
 
 export interface TaggingReport {
@@ -1436,6 +1452,7 @@ export interface TaggingReport {
     rows: KeyGroup[];
     families: FamilyRow[];
     moreFamilies: number;
+    ids?: IdReport;
 }
 
 export interface Telling {

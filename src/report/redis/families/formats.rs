@@ -1,5 +1,7 @@
 //! Common formats of ids and times.
 
+use alloc::vec::Vec;
+
 use super::is_placeholder;
 
 /// The length of the UUID, IP address or MAC address that starts the text. These contain punctuation.
@@ -69,6 +71,32 @@ pub(super) fn is_token(text: &[u8]) -> bool {
 pub(super) fn number(text: &[u8]) -> Option<u64> {
     let add = |sum: u64, byte: &u8| sum.checked_mul(10)?.checked_add(char::from(*byte).to_digit(10)?.into());
     text.iter().try_fold(0, add).filter(|_| !text.is_empty())
+}
+
+/// Whether a whole key is a date, a time of day, or both.
+pub(in crate::report::redis) fn is_time(key: &[u8]) -> bool {
+    let Ok(text) = str::from_utf8(key) else { return false };
+    match text.split_once(['T', ' ']) {
+        Some((date, clock)) => is_date(date) && is_clock(clock),
+        None => is_date(text) || is_clock(text),
+    }
+}
+
+/// The year is first or last.
+fn is_date(text: &str) -> bool {
+    let groups = text.split(['-', '/']).map(|group| number(group.as_bytes()).map(|_| group.len()));
+    matches!(groups.collect::<Option<Vec<_>>>().as_deref(), Some([4, 1..=2, 1..=2] | [1..=2, 1..=2, 4]))
+}
+
+/// Hours and minutes, with optional seconds, their fraction and a time zone.
+fn is_clock(text: &str) -> bool {
+    let (clock, rest) = text.split_at(text.find(['.', 'Z', '+', '-']).unwrap_or(text.len()));
+    let groups = clock.split(':').map(|group| Some((group.len(), number(group.as_bytes())?)));
+    let is_valid = matches!(
+        groups.collect::<Option<Vec<_>>>().as_deref(),
+        Some([(1..=2, 0..24), (2, 0..60)] | [(1..=2, 0..24), (2, 0..60), (2, 0..=60)])
+    );
+    is_valid && rest.bytes().all(|byte| byte.is_ascii_digit() || b".Z+-:".contains(&byte))
 }
 
 /// Whether an id could be a time. Some numbers are by chance, so it is a time only if all values of its variable could be.

@@ -7,7 +7,7 @@ use super::{
     Basis, COST_PER_KEY,
     choice::{Choice, Wish},
     entities::{Family, Located, Profile, Variable},
-    key_at,
+    key_at, parts,
     rules::Rules,
 };
 use crate::{
@@ -200,6 +200,14 @@ pub(crate) struct Tag {
 }
 
 impl Tag {
+    /// The kind of existing tags and listed ids: keys with the same one are a group, whatever their families.
+    pub const BY_TEXT: u16 = 0;
+
+    /// The tag around a listed id, which belongs to no family.
+    pub const fn of_id(range: Range<usize>) -> Self {
+        Self { range, prefix: None, kind: Self::BY_TEXT, family: u16::MAX }
+    }
+
     /// A key with a part in braces, or with `text` as a prefix if the range is empty.
     pub fn put(key: &[u8], range: Range<usize>, text: &[u8]) -> Vec<u8> {
         if range.is_empty() { [b"{", text, b"}:", key].concat() } else { BareKey::new(key).with_tag(range) }
@@ -413,6 +421,17 @@ impl Plan {
         self.tag_of(&self.profile.locate(key)?)
     }
 
+    /// The tag of a key without braces, if that is an id and not the whole key.
+    pub fn inner_id<'a>(&self, key: &'a [u8]) -> Option<&'a [u8]> {
+        let tag = key.get(self.find(key)?.range).filter(|tag| tag.len() < key.len())?;
+        parts::split(tag).iter().any(|part| part.id.is_some()).then_some(tag)
+    }
+
+    /// Whether commands at hand need this tag.
+    pub fn requires(&self, tag: &Tag) -> bool {
+        self.decisions.get(usize::from(tag.family)).is_some_and(|decision| decision.reason.is_required())
+    }
+
     /// Where a key gets its tag, if that is its last id. A word may be a field, unless it is a symbol in capitals such as `BBCA`.
     pub(super) fn tagged_id(&self, key: &[u8]) -> Option<Range<usize>> {
         let key = self.profile.locate(key).filter(|key| key.split.bare.tag.is_none())?;
@@ -425,8 +444,7 @@ impl Plan {
     }
 
     fn tag_of(&self, key: &Located) -> Option<Tag> {
-        /// Keys with the same existing tag are one group, whatever their families.
-        const EXISTING: usize = 0;
+        const EXISTING: usize = Tag::BY_TEXT as usize;
         let Decision { reason, tag, subject, prefix, .. } = &self.decisions[key.family];
         let prefix = prefix.clone().filter(|_| reason.adds_tag());
         let (range, kind) = match subject {

@@ -19,6 +19,7 @@ const MAX_MEMBERS: usize = 12;
 /// The number of keys that stand for a large list without groups.
 const SAMPLED_KEYS: usize = 24;
 
+/// Its ids are rows of the what-if's keys.
 pub(super) struct Blocks<'a> {
     pub what_if: &'a WhatIf,
     pub rows: &'a Table,
@@ -40,7 +41,9 @@ impl Blocks<'_> {
             if let Some((part, ids)) = bad_tag.and_then(|tag| tag.suggested.iter().find(|(_, ids)| ids.contains(&id))) {
                 blocks.push(Block { part: part.clone(), ..self.of_keys(ids) });
             } else {
-                let is_free = |id: u32| is_free(id) && bad_tag.is_none_or(|tag| tag.suggested.is_empty());
+                let keeps_group =
+                    |id: u32| bad_tag.is_none_or(|tag| tag.suggested.is_empty()) || self.what_if.has_id(id);
+                let is_free = |id: u32| is_free(id) && keeps_group(id);
                 blocks.push(match groups.of_key(id).filter(|group| groups.keys_of(*group).all(is_free)) {
                     Some(group) => self.of_group(group, groups.keys_of(group)),
                     None => self.of_keys(&[id]),

@@ -15,6 +15,7 @@ use crate::{
         redis::{
             Owners,
             families::{Basis, COST_PER_KEY, Plan, Reason, Row, key_at},
+            ids::Ids,
         },
         share,
     },
@@ -140,7 +141,7 @@ pub(super) struct Listing {
 }
 
 impl Listing {
-    pub fn of(table: &Table, plan: &Arc<Plan>, budget: &Budget) -> Resumable<Rc<Self>> {
+    pub fn of(table: &Table, plan: &Arc<Plan>, ids: Option<&Arc<Ids>>, budget: &Budget) -> Resumable<Rc<Self>> {
         static LISTING: Job<Arc<Plan>, Listing> = Job::with_cache_size(2);
         let start = || {
             let mut rows = plan.rows();
@@ -149,8 +150,8 @@ impl Listing {
             rows.drain(open.min(MAX_ROWS - MIN_ROWS_LEFT_ALONE.min(all - open))..open);
             rows.truncate(MAX_ROWS);
             let alternatives = rows.iter().flat_map(|row| &row.alternatives).take(MAX_LOADS);
-            let renames =
-                alternatives.map(|one| Rename::Tag(Selector::Families(Arc::new(plan.with_choices(&one.choices)))));
+            let plans = alternatives.map(|one| Arc::new(plan.with_choices(&one.choices)));
+            let renames = plans.map(|plan| Rename::Tag(Selector::Families(plan).after(ids)));
             let loads: Vec<_> = renames.map(|rename| (rename, vec![0; SLOTS.into()])).collect();
             let remaining = 0..if loads.is_empty() { 0 } else { table.len() };
             let more = (all - rows.len()) as u32 + plan.skipped_families();

@@ -38,6 +38,8 @@ pub(super) struct Groups {
     has_tags: bool,
     /// The number of groups with several keys.
     pub shared: u32,
+    /// The number of their keys.
+    pub shared_keys: u32,
     /// The heaviest of those.
     pub listed: Vec<u32>,
     /// For each row of the [`Listing`], its number of groups and the heaviest.
@@ -72,6 +74,14 @@ impl Groups {
     pub fn of_key(&self, id: u32) -> Option<u32> {
         let (group, _) = self.of_row.get(id as usize)?.as_ref()?;
         (self.counter.groups[*group as usize].keys > 1).then_some(*group)
+    }
+
+    /// The first group of several keys that share this value. This is a pass over all groups.
+    pub fn named(&self, value: &[u8]) -> Option<u32> {
+        (0..)
+            .zip(&self.counter.groups)
+            .find(|(index, group)| group.keys > 1 && self.name(*index) == value)
+            .map(|one| one.0)
     }
 
     /// The ids of a group's keys. This is a pass over all keys.
@@ -113,6 +123,7 @@ impl Groups {
 
     fn list(&mut self, listing: Option<&Listing>) {
         self.shared = self.counter.shared();
+        self.shared_keys = self.counter.groups.iter().map(|group| group.keys).filter(|keys| *keys > 1).sum();
         let weight = |group: u32| self.counter.groups[group as usize].weight;
         let least = self.counter.heaviest(LISTED_GROUPS, 2).last().map_or(0, |group| weight(*group));
         let all = (0..).zip(&self.counter.groups).filter(|(_, group)| group.keys > 1 && group.weight >= least);

@@ -1,10 +1,13 @@
 //! Which part of each key is its group, and what happens to its name.
 
-use alloc::{borrow::Cow, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, boxed::Box, sync::Arc, vec::Vec};
 
 use crate::{
     redis::{lookup, server::Server, typed},
-    report::redis::families::{Plan, Tag},
+    report::redis::{
+        families::{Basis, Plan, Tag},
+        ids::Ids,
+    },
     scenario::tagging::{BareKey, Part},
 };
 
@@ -13,23 +16,45 @@ pub(crate) enum Selector {
     /// The same part of every key, as the user asked.
     Part(Part),
     Families(Arc<Plan>),
+    /// A listed id, and for keys without one what the other selector finds.
+    Ids(Arc<Ids>, Box<Self>),
 }
 
 impl Selector {
+    pub(super) fn after(self, ids: Option<&Arc<Ids>>) -> Self {
+        match ids {
+            Some(ids) => Self::Ids(Arc::clone(ids), Box::new(self)),
+            None => self,
+        }
+    }
+
     pub(super) fn find(&self, key: &[u8]) -> Option<Tag> {
         match self {
             Self::Part(part) => {
-                BareKey::new(key).find(*part).map(|range| Tag { range, prefix: None, kind: 0, family: 0 })
+                BareKey::new(key).find(*part).map(|range| Tag { range, prefix: None, kind: Tag::BY_TEXT, family: 0 })
             }
             Self::Families(plan) => plan.find(key),
+            Self::Ids(ids, others) => {
+                let Some(id) = ids.find(key) else { return others.find(key) };
+                let required = match &**others {
+                    Self::Families(plan) if plan.basis != Basis::Names => {
+                        plan.find(key).filter(|tag| plan.requires(tag))
+                    }
+                    _ => None,
+                };
+                required.filter(|tag| tag.range != id).or(Some(Tag::of_id(id)))
+            }
         }
     }
 
     /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are suggested only
     /// if a script may build other names from it.
     pub(super) fn adds(&self, tag_length: usize, key: &[u8]) -> bool {
-        let Self::Families(plan) = self else { return true };
-        tag_length < key.len() || key.is_empty() || plan.has_built_names()
+        match self {
+            Self::Part(_) => true,
+            Self::Families(plan) => tag_length < key.len() || key.is_empty() || plan.has_built_names(),
+            Self::Ids(_, others) => others.adds(tag_length, key),
+        }
     }
 }
 

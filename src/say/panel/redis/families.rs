@@ -86,7 +86,7 @@ fn why_it_asks(voice: &Voice, row: &FamilyRow) -> Text {
     let largest = row.choices.first().map_or(row.keys, |choice| choice.largest);
     voice.message_with(
         "families.asks.rest",
-        &values![family = template(row), n = largest, m = voice.report.redis.input_keys()],
+        &values![family = template(row), n = largest, m = voice.report.redis.literal_keys()],
     )
 }
 

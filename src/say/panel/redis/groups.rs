@@ -96,7 +96,7 @@ pub(super) fn objection(voice: &Voice) -> Option<Sentence> {
     let values = values![
         tag = voice.short_key(Some(&key.hashed)),
         n = objection.together.len() as u32,
-        m = redis.input_keys(),
+        m = redis.literal_keys(),
         groups = groups,
         split = split,
         a = marked_key(key),
@@ -119,7 +119,7 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
     let values = values![
         tag = voice.short_key(Some(&tag.tag)),
         n = tag.keys,
-        m = redis.input_keys(),
+        m = redis.literal_keys(),
         share = voice.percent(tag.share),
         slot = tag.slot.to_string(),
         master = number_or_dash(tag.master),

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 
 use super::{
     commands::{self, error_code, reply_values, summarize_reply},
-    families, groups, has_even_key_counts, prefixes, replay,
+    counts, families, groups, has_even_key_counts, prefixes, replay,
 };
 use crate::{
     redis::answer::Reason,
@@ -40,7 +40,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsSpanSlots => prefixes::headline(voice),
         _ => None,
     };
-    let sentence = replay::headline(voice).or(about_groups).unwrap_or_else(|| {
+    let sentence = replay::headline(voice).or_else(|| counts::headline(voice)).or(about_groups).unwrap_or_else(|| {
         if voice.report.redis.what_if().is_none() {
             return result(voice);
         }
@@ -50,7 +50,9 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
     // The explanation is already about the pinned key's group.
     let group = voice.report.example_group().filter(|_| has_few_groups).map(|example| example.group);
     let describe = |row: &KeyRow| describe_key(voice, row.id).filter(|_| !group.is_some_and(|one| one.has_key(row.id)));
-    let sentence = headline::with_pin(voice, sentence, describe);
+    // An overloaded master has only the second line, which a pinned key would take.
+    let keeps_overload = counts::headline(voice).and(counts::overload(voice)).is_some();
+    let sentence = if keeps_overload { sentence } else { headline::with_pin(voice, sentence, describe) };
     Sentence { counts: editable_master_count(voice), ..sentence }
 }
 
@@ -270,7 +272,7 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
     let busiest_tag = redis.hot_tags.first();
     // Each message uses some of these.
     let values = values![
-        n = redis.input_keys(),
+        n = redis.literal_keys(),
         slots = redis.slots_used,
         master = number_or_dash(busiest.map(|master| master.master)),
         share = voice.percent(busiest.and_then(|master| master.share)),

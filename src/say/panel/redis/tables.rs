@@ -23,7 +23,10 @@ const MIN_PATTERNS: usize = 2;
 pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
     let voice = table.voice;
     let redis = &voice.report.redis;
-    let pattern_count = redis.rows.first().map_or(MIN_PATTERNS, |row| row.keys.len());
+    let pattern_count = match redis.ids() {
+        Some(ids) => ids.names_each,
+        None => redis.rows.first().map_or(MIN_PATTERNS, |row| row.keys.len()),
+    };
     let letters = &PATTERN_LETTERS[..pattern_count];
     // `header` is the id of one column's heading, such as "slot A", and `group` that of the heading above them all, such as "slot".
     let column_per_pattern = |id: &'static str, group: &'static str, header: &'static str| {
@@ -41,8 +44,10 @@ pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
     columns.push(table.text_column("answer", "table.answer"));
     let rows = redis.rows.iter().map(|row| {
         let mut cells = vec![Text::key(&row.key).into()];
-        cells.extend(row.keys.iter().map(|key| Cell::index(Some(key.slot))));
-        cells.extend(row.keys.iter().map(|key| Cell::index(key.master)));
+        // Beside ids, a Redis key has only its own slot.
+        let keys = || (0..pattern_count).map(|index| row.keys.get(index));
+        cells.extend(keys().map(|key| Cell::index(key.map(|key| key.slot))));
+        cells.extend(keys().map(|key| Cell::index(key.and_then(|key| key.master))));
         let is_same_slot = row.together;
         cells.push(if is_same_slot {
             // `Piece::LinesUp` is text in the style of a match.

@@ -52,6 +52,11 @@ impl Objection {
     pub const fn is_problem(&self) -> bool {
         matches!(self.flaw, Flaw::Field | Flaw::Constant)
     }
+
+    pub fn ids_mut(&mut self) -> impl Iterator<Item = &mut u32> {
+        let suggested = self.suggested.iter_mut().flat_map(|(_, ids)| ids);
+        self.together.iter_mut().chain(self.apart.iter_mut().flatten()).chain(suggested)
+    }
 }
 
 struct Key {
@@ -184,11 +189,11 @@ impl Chosen<'_> {
 }
 
 impl Plan {
-    /// The strongest objection to the tags that `choose` finds in the keys.
-    pub fn review(&self, rows: &Table, choose: &dyn Fn(&[u8]) -> Option<Tag>) -> Option<Objection> {
+    /// The strongest objection to the tags that `choose` finds in these rows.
+    pub fn review(&self, table: &Table, rows: &[u32], choose: &dyn Fn(&[u8]) -> Option<Tag>) -> Option<Objection> {
         let suggestion = self.with_choices(&[]);
         let describe = |id: u32| {
-            let key = key_at(rows, id as usize)?;
+            let key = key_at(table, id as usize)?;
             let located = self.profile.locate(&key)?;
             let variables = self.profile.families[located.family].variables.iter().zip(located.holes());
             let (name, suggested) = (located.split.bare.name.to_vec(), suggestion.find(&key));
@@ -202,7 +207,7 @@ impl Plan {
                 suggested,
             })
         };
-        let keys: Vec<_> = (0..rows.len() as u32).filter_map(describe).collect();
+        let keys: Vec<_> = rows.iter().copied().filter_map(describe).collect();
         let mut judged = BTreeSet::new();
         let flawed = keys.iter().filter_map(|key| {
             let tag = key.chosen.as_ref().filter(|_| judged.insert(&key.hashed))?;

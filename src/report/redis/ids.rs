@@ -1,0 +1,187 @@
+//! The ids of a key list, and the table of *names* that it gives: an id has one name for each key pattern, and a Redis key is its own.
+
+use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec::Vec};
+use core::{fmt, ops::Range};
+
+use super::{
+    counter::Counter,
+    families::{key_at, whole_parts},
+    is_one_slot, reading,
+};
+use crate::{
+    cache::{Budget, Job, Resumable},
+    redis::{hashed_range, slot},
+    scenario::{PLACEHOLDER, Redis, Scenario, Table, Weight, tagging::MAX_TAGGED_KEYS},
+};
+
+/// Reading a row takes about as long as hashing this many keys.
+const COST_PER_ROW: usize = 4;
+
+pub(crate) struct Ids {
+    settings: IdSettings,
+    listed: Counter,
+}
+
+/// What decides the ids and their names, besides the keys.
+#[derive(Clone, PartialEq)]
+struct IdSettings {
+    patterns: Vec<String>,
+    typed_lines: Vec<u8>,
+}
+
+/// Ids are compared for one list of keys.
+impl PartialEq for Ids {
+    fn eq(&self, other: &Self) -> bool {
+        self.settings == other.settings
+    }
+}
+
+impl fmt::Debug for Ids {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("Ids").field("patterns", &self.settings.patterns).finish_non_exhaustive()
+    }
+}
+
+impl Ids {
+    pub fn count(&self) -> u32 {
+        self.listed.groups.len() as u32
+    }
+
+    pub fn contains(&self, key: &[u8]) -> bool {
+        self.listed.find(key).is_some()
+    }
+
+    /// Where a name has a listed id: in a pattern, or else as a whole part. A name that has a hash tag keeps it, and has none.
+    pub fn find(&self, name: &[u8]) -> Option<Range<usize>> {
+        if hashed_range(name).start > 0 {
+            return None;
+        }
+        let id = self.in_pattern(name).or_else(|| whole_parts(name).find(|part| self.contains(&name[part.clone()])))?;
+        (!name[..id.end].iter().any(|byte| b"{}".contains(byte))).then_some(id)
+    }
+
+    fn in_pattern(&self, name: &[u8]) -> Option<Range<usize>> {
+        self.settings.patterns.iter().find_map(|pattern| {
+            let (prefix, suffix) = pattern.split_once(PLACEHOLDER)?;
+            let id = name.strip_prefix(prefix.as_bytes())?.strip_suffix(suffix.as_bytes())?;
+            self.contains(id).then_some(prefix.len()..prefix.len() + id.len())
+        })
+    }
+
+    fn names(&self, id: &[u8], is_tagged: bool) -> impl Iterator<Item = Vec<u8>> {
+        self.settings.patterns.iter().map(move |pattern| Redis::fill(pattern, id, is_tagged))
+    }
+}
+
+/// The Redis keys of a list that has ids.
+pub(super) struct Names {
+    pub ids: Arc<Ids>,
+    /// Each name once, in the order of the input keys.
+    pub all: Rc<Table>,
+    /// Those without a listed id. Their groups are guessed.
+    pub others: Rc<Table>,
+    /// The input key's row, for each row of `all`.
+    input_rows: Vec<u32>,
+    /// The number of ids whose names are in several slots, without and with tags.
+    pub split_ids: [u32; 2],
+}
+
+/// The passes over the input keys.
+struct Progress {
+    is_id: Vec<bool>,
+    unlisted: Range<usize>,
+    uncompared: Range<usize>,
+    unnamed: Range<usize>,
+    /// The Redis keys that are also an id's name.
+    repeated: BTreeMap<Vec<u8>, Weight>,
+    names: Rc<Names>,
+}
+
+impl Names {
+    /// `None` if the scenario has no ids, or they would give more names than can be tagged.
+    pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Rc<Self>>> {
+        static NAMES: Job<IdSettings, Option<Progress>> = Job::with_cache_size(1);
+        let Some(redis) = scenario.redis_for_ids() else { return Ok(None) };
+        let rows = &*scenario.rows;
+        let mut patterns: Vec<String> = Vec::new();
+        for pattern in redis.patterns() {
+            patterns.extend(patterns.iter().all(|known| known != pattern).then(|| pattern.into()));
+        }
+        let settings = IdSettings { patterns, typed_lines: scenario.typed_lines().into() };
+        let start = || Ok(Progress::start(reading::ids(scenario, budget)?, settings.clone()));
+        let resume = |progress: &mut Option<Progress>| progress.as_mut().map_or(Ok(()), |one| one.resume(rows, budget));
+        let done = NAMES.run((rows.cache(), settings.clone()), budget, start, resume)?;
+        Ok(Option::as_ref(&done).map(|progress| Rc::clone(&progress.names)))
+    }
+
+    pub fn input_row(&self, name_row: u32) -> u32 {
+        self.input_rows[name_row as usize]
+    }
+
+    /// The row of an input key's first name; `None` if that is an id's too.
+    pub fn name_row(&self, input_row: u32) -> Option<u32> {
+        let row = self.input_rows.partition_point(|other| *other < input_row);
+        (self.input_rows.get(row) == Some(&input_row)).then_some(row as u32)
+    }
+
+    fn push(&mut self, name: &[u8], input_row: usize, weight: Weight) {
+        Rc::make_mut(&mut self.all).push([Some(name)], weight);
+        self.input_rows.push(input_row as u32);
+        if self.ids.find(name).is_none() {
+            Rc::make_mut(&mut self.others).push([Some(name)], weight);
+        }
+    }
+}
+
+impl Progress {
+    fn start(is_id: Vec<bool>, settings: IdSettings) -> Option<Self> {
+        let (all, count) = (0..is_id.len(), is_id.iter().filter(|is_id| **is_id).count());
+        let fits = count * settings.patterns.len() + (all.len() - count) <= MAX_TAGGED_KEYS;
+        let names = (count > 0 && fits).then(|| Names {
+            ids: Arc::new(Ids { settings, listed: Counter::for_keys(count) }),
+            all: Rc::new(Table::new([""])),
+            others: Rc::new(Table::new([""])),
+            input_rows: Vec::new(),
+            split_ids: [0; 2],
+        })?;
+        let (unlisted, uncompared, unnamed) = (all.clone(), all.clone(), all);
+        Some(Self { is_id, unlisted, uncompared, unnamed, repeated: BTreeMap::new(), names: Rc::new(names) })
+    }
+
+    fn resume(&mut self, rows: &Table, budget: &Budget) -> Resumable<()> {
+        let Self { is_id, unlisted, uncompared, unnamed, repeated, names } = self;
+        // Nothing is shared until the job is done.
+        let Some(names) = Rc::get_mut(names) else { return Ok(()) };
+        let keys = |range: Range<usize>| range.filter_map(|row| Some((row, key_at(rows, row)?)));
+        if let Some(ids) = Arc::get_mut(&mut names.ids) {
+            budget.scan(unlisted, 1, |range| {
+                for (_, id) in keys(range).filter(|(row, _)| is_id[*row]) {
+                    ids.listed.add(&id, 0);
+                }
+            })?;
+        }
+        let ids = Arc::clone(&names.ids);
+        budget.scan(uncompared, 1, |range| {
+            for (row, key) in keys(range).filter(|(row, key)| !is_id[*row] && ids.in_pattern(key).is_some()) {
+                repeated.insert(key.into(), rows.weight(row));
+            }
+        })?;
+        budget.scan(unnamed, COST_PER_ROW, |range| {
+            for (row, key) in keys(range) {
+                let weight = rows.weight(row);
+                if is_id[row] {
+                    // A sum would give traffic to a list without weights.
+                    for name in ids.names(&key, false) {
+                        names.push(&name, row, repeated.get(&name).map_or(weight, |other| weight.max(*other)));
+                    }
+                    for (count, is_tagged) in names.split_ids.iter_mut().zip([false, true]) {
+                        let slots: Vec<_> = ids.names(&key, is_tagged).map(|name| slot(&name)).collect();
+                        *count += u32::from(!is_one_slot(&slots));
+                    }
+                } else if !repeated.contains_key(&*key) {
+                    names.push(&key, row, weight);
+                }
+            }
+        })
+    }
+}
