@@ -16,6 +16,8 @@ use crate::{
 pub(crate) mod image;
 mod mdx;
 mod palette;
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) mod playground;
 mod state;
 
 pub use mdx::mdx;
@@ -39,7 +41,8 @@ pub struct Snippet {
     pub markup: String,
     /// Its CSS, one rule per line.
     pub style: String,
-    /// Whether the controls are more than one choice of a few values. The card then has none, and one state.
+    /// Whether the controls are more than one choice of a few values. The card then has none and one state, unless the only other
+    /// control is the reader's key.
     pub needs_script: bool,
 }
 
@@ -57,6 +60,7 @@ pub struct Snippet {
 pub struct Options<'a> {
     title: &'a str,
     has_legend: bool,
+    has_key_field: bool,
 }
 
 impl<'a> Options<'a> {
@@ -122,6 +126,8 @@ impl<'a> Control<'a> {
 /// The report for each value of the control, or the one of the link.
 struct States<'a> {
     control: Option<Control<'a>>,
+    /// Whether a script adds a field for the reader's key.
+    takes_key: bool,
     reports: Vec<Report>,
     /// The position of the selected one.
     current: usize,
@@ -130,7 +136,10 @@ struct States<'a> {
 impl<'a> States<'a> {
     fn new(link: &str, controls: &'a str, words: &Words) -> Result<Self, String> {
         let given = evaluate(link);
-        let control = Control::of(controls.trim(), &Voice::new(&given, words), &given);
+        let controls = controls.trim();
+        let choice = controls.strip_prefix("yours ").or(controls.strip_suffix(" yours")).unwrap_or(controls);
+        let control = Control::of(choice.trim(), &Voice::new(&given, words), &given);
+        let takes_key = controls.split([' ', ',']).any(|control| control == "yours");
         let mut reports = match &control {
             Some(control) => control
                 .values
@@ -143,7 +152,7 @@ impl<'a> States<'a> {
         for state in &mut reports {
             state.load.min_scale = peak;
         }
-        Ok(Self { current: current(&reports, &given), control, reports })
+        Ok(Self { current: current(&reports, &given), control, takes_key, reports })
     }
 
     fn choice(&self, index: usize) -> Option<(&Control<'a>, &str)> {
@@ -151,7 +160,7 @@ impl<'a> States<'a> {
     }
 
     /// The card's opening tag, and its title.
-    fn opening(&self, Options { title, .. }: Options, words: &Words) -> String {
+    fn opening(&self, classes: &str, Options { title, .. }: Options, words: &Words) -> String {
         let theme = self.reports[self.current].settings.theme;
         let theme = if theme == Theme::Auto.id() { String::new() } else { format!(" data-cp-theme=\"{theme}\"") };
         let title = if title.is_empty() {
@@ -159,7 +168,9 @@ impl<'a> States<'a> {
         } else {
             format!("<p class=\"cp-title\"><b>{}</b></p>\n", escape(title))
         };
-        format!("<div class=\"cp-card\" lang=\"{}\"{theme}>\n{title}", words.lang().id())
+        let key = self.reports[self.current].yours.as_ref().filter(|_| self.takes_key);
+        let key = key.map(|yours| format!(" data-cp-yours=\"{}\"", escape(&yours.key))).unwrap_or_default();
+        format!("<div class=\"{classes}\" lang=\"{}\"{theme}{key}>\n{title}", words.lang().id())
     }
 }
 
@@ -187,8 +198,9 @@ impl Snippet {
         words: &Words,
     ) -> Result<Self, String> {
         let states = States::new(link, controls, words)?;
-        let States { control, reports, current } = &states;
-        let mut markup = states.opening(options, words);
+        let States { control, takes_key, reports, current } = &states;
+        let options = Options { has_key_field: *takes_key, ..options };
+        let mut markup = states.opening("cp-card", options, words);
         markup.extend(control.as_ref().map(|control| control.html(reports, *current, words)));
         let mut palette = Palette::default();
         for (index, report) in reports.iter().enumerate() {
@@ -198,7 +210,7 @@ impl Snippet {
             // Liquid and Hugo would read a doubled brace in a key as a template.
             markup: markup.replace('{', "&#123;") + "</div>\n",
             style: style(&palette),
-            needs_script: control.is_none() && !matches!(controls.trim(), "" | "none"),
+            needs_script: *takes_key || control.is_none() && !matches!(controls.trim(), "" | "none"),
         })
     }
 
@@ -240,11 +252,13 @@ fn current(states: &[Report], given: &Report) -> usize {
 /// What must be displayed or hidden is `!important` in a cascade layer, which beats a theme's rules whatever their specificity.
 /// That applies to every card on the page, so there are rules for the most states that one can have.
 fn style(palette: &Palette) -> String {
-    let rules = include_str!("snippet/card.css").split_inclusive("\n}\n");
-    let rules = rules.map(|rule| rule.split_whitespace().collect::<Vec<_>>().join(" ") + "\n");
     let switches = (1..=MAX_STATES).map(|n| {
         let others = format!(".cp-card:has(label:nth-of-type({n}) :checked) figure:not(:nth-of-type({n}))");
         format!("@layer cp-card {{ {others} {{ display: none !important; }} }}\n")
     });
-    rules.chain(switches).chain(palette.rules()).collect()
+    one_rule_per_line(include_str!("snippet/card.css")) + &switches.chain(palette.rules()).collect::<String>()
+}
+
+fn one_rule_per_line(css: &str) -> String {
+    css.split_inclusive("\n}\n").map(|rule| rule.split_whitespace().collect::<Vec<_>>().join(" ") + "\n").collect()
 }

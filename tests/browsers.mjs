@@ -12,8 +12,10 @@ import { createInterface } from "node:readline";
 
 import { chromium } from "@playwright/test";
 
+import { typesDuringSwap } from "./browser-post.mjs";
 import { TASKS } from "./browser-tasks.mjs";
 import { userOf } from "./browser-user.mjs";
+import { copyFigures } from "./post.mjs";
 
 const SCREENS = [[1920, 1080], [768, 1024]];
 /** WebDriver's codes. */
@@ -76,7 +78,8 @@ async function inChromium(url) {
   ends.push(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1024, height: 768 } });
   await page.goto(url);
-  return page.evaluate(look, LINKS.join(" "));
+  const expected = JSON.parse(await page.evaluate(look, LINKS.join(" ")));
+  return { expected, figures: await copyFigures(await browser.newPage(), url) };
 }
 
 async function inFirefox() {
@@ -161,11 +164,14 @@ async function inWebKit() {
 
 try {
   const url = await started(process.env.XTASK ?? "target/debug/xtask", ["serve", "--no-build", "--port", "0", "--folder", process.env.SITE ?? "www"], /Copartition: (\S+)/);
-  const expected = JSON.parse(await inChromium(url));
+  const { expected, figures } = await inChromium(url);
   assert.ok(expected.every(({ sentence, isDrawn }) => sentence !== "" && isDrawn));
   for (const [name, engine] of Object.entries({ Firefox: inFirefox, WebKit: inWebKit })) {
     if (process.argv.length > 2 && !process.argv.includes(name)) continue;
     const driver = await engine();
+    await driver.resize(...SCREENS[1]);
+    for (const code of figures.slice(0, 2)) await typesDuringSwap(driver, process.env.SITE ?? "www", code);
+    console.log(`${name} keeps a word that is typed while the engine arrives.`);
     for (const [width, height] of SCREENS) {
       await driver.resize(width, height);
       for (const task of TASKS) {

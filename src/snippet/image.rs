@@ -24,7 +24,7 @@ impl Image {
         let (report, choice) = (&states.reports[states.current], states.choice(states.current));
         let mut palette = Palette::default();
         let figure = state::html(report, choice, None, options, words, &mut palette);
-        let (card, style, [width, height]) = (states.opening(options, words), style(&palette), SIZE);
+        let (card, style, [width, height]) = (states.opening("cp-card", options, words), style(&palette), SIZE);
         let svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\">\
              <foreignObject width=\"100%\" height=\"100%\"><div xmlns=\"http://www.w3.org/1999/xhtml\">\

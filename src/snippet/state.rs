@@ -57,7 +57,7 @@ pub(super) fn html(
 
     let parts = [
         (!options.title.is_empty(), TITLE_HEIGHT),
-        (heading.is_some(), CONTROL_HEIGHT),
+        (heading.is_some() || options.has_key_field, CONTROL_HEIGHT),
         (names.is_some(), NAMES_HEIGHT),
         (legend.is_some(), LEGEND_HEIGHT),
     ];
@@ -65,7 +65,7 @@ pub(super) fn html(
     let title_width = options.title.chars().count() as f64 * TITLE_CHARACTER;
     let sizes = WIDTHS.map(|width| [width, height - if title_width > width { TITLE_LINE_HEIGHT } else { 0.0 }]);
     let picture = match &caption.chart {
-        Some(chart) => charts(report, voice, chart, sizes, palette),
+        Some(chart) => charts(report, voice, chart, sizes, &Extras::captioned(), palette),
         None => voice.steps_table().map(|table| format!("<div class=\"cp-table\" tabindex=\"0\">\n{table}</div>\n")),
     };
     let link = full.map(|full| {
@@ -82,27 +82,29 @@ pub(super) fn html(
     )
 }
 
-fn entries(legend: &[LegendEntry]) -> String {
+pub(super) fn entries(legend: &[LegendEntry]) -> String {
     let entry = |entry: &LegendEntry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text));
     legend.iter().map(entry).collect()
 }
 
-/// Without styles, only the narrow chart is displayed.
-fn charts(
+/// Without styles, only the narrow chart is displayed. A site's search would run its labels together, so it is excluded.
+pub(super) fn charts(
     report: &Report,
     voice: &Voice,
     chart: &SaidChart,
     sizes: [[f64; 2]; 2],
+    extras: &Extras,
     palette: &mut Palette,
 ) -> Option<String> {
     let drawing = Drawing::from_id(chart.id)?;
     let charts = sizes.into_iter().zip(["", " display=\"none\""]).map(|([width, height], display)| {
         let pin = report.settings.pin.map(|id| Pick::Key { id });
         let look = |dark| Look { height, dark, pin, ..Look::new(Chart::Mapping, width, voice.labels()) };
-        let [light, dark] = [false, true]
-            .map(|dark| svg::elements(drawing, report.shown(), &look(dark), &Extras::captioned()).unwrap_or_default());
+        let [light, dark] =
+            [false, true].map(|dark| svg::elements(drawing, report.shown(), &look(dark), extras).unwrap_or_default());
         let image = svg::finish(&palette.merge(&light, &dark), &look(false)).replace('\n', "");
         image.replacen('>', &format!("{display} role=\"img\" aria-label=\"{}\">", escape(&chart.label)), 1) + "\n"
     });
-    Some(charts.collect())
+    let excluded = "data-search-exclude=\"\" data-pagefind-ignore=\"\" data-nosnippet=\"\"";
+    Some(format!("<div class=\"cp-charts\" {excluded}>\n{}</div>\n", charts.collect::<String>()))
 }

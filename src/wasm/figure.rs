@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::snippet::{Options, Snippet, image::Image, mdx};
+use crate::snippet::{Options, Snippet, image::Image, mdx, playground};
 
 #[wasm_bindgen]
 impl View {
@@ -41,6 +41,11 @@ impl Language {
         let full = Some(full).filter(|full| !full.is_empty());
         let snippet = Snippet::with_options(link, controls, full, titled(title), &self.0);
         snippet.map(|snippet| snippet.html()).map_err(|message| JsError::new(&message))
+    }
+
+    /// The HTML of a playground's static form.
+    pub fn playground(&self, link: &str, full: &str) -> Result<String, JsError> {
+        playground::html(link, full, &self.0).map_err(|message| JsError::new(&message))
     }
 
     /// The SVG and the alt text of a snippet's selected state.

@@ -8,6 +8,7 @@ import { chromium } from 'playwright-core';
 import { editing } from './editing.mjs';
 import { fileTimes } from './files.mjs';
 import { firstPaints } from './paint.mjs';
+import { post } from './post.mjs';
 import { plan } from './plan.mjs';
 import { replay } from './records.mjs';
 import { steps } from './step.mjs';
@@ -42,6 +43,7 @@ export async function browser() {
     ask: (name, ...given) =>
       page.evaluate(async ([name, given]) => (await import('/tests/bench/page.mjs'))[name](...given), [name, given]),
     paints: (rounds) => firstPaints(chrome, rounds),
+    post: () => post(chrome),
     files: (rounds) => fileTimes(chrome, rounds),
     editing: () => editing(chrome),
     steps: () => steps(chrome),

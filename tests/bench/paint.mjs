@@ -7,7 +7,7 @@ import { median } from './timing.mjs';
 
 /** A page that is empty but for its ground, which is painted. */
 const EMPTY = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Bench</title><body bgcolor="#eeeeee">';
-const OTHERS = {
+export const OTHERS = {
   '/empty': EMPTY,
   '/bare': `${EMPTY}<script src="/bare.js"></script>`,
   '/bare.js': "fetch('/bare.bin').then((response) => response.arrayBuffer()).then(() => performance.mark('ready'));",
@@ -44,18 +44,21 @@ async function pressLoad() {
   return performance.now() - pressed;
 }
 
+/** Gives a page the processor and the network of a phone. */
+export async function throttle(tab) {
+  const tools = await tab.context().newCDPSession(tab);
+  await tools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await tools.send('Network.enable');
+  await tools.send('Network.emulateNetworkConditions', { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 });
+}
+
 /** One load in a new context: of a page without the element, of a site, or of a frame on a phone. */
-async function load(chrome, address, kind) {
+export async function load(chrome, address, kind) {
   const context = await chrome.newContext({ viewport: { width: kind === 'phone' ? 390 : 1280, height: 800 } });
   try {
     const tab = await context.newPage();
     await tab.addInitScript(watch);
-    if (kind === 'phone') {
-      const tools = await context.newCDPSession(tab);
-      await tools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-      await tools.send('Network.enable');
-      await tools.send('Network.emulateNetworkConditions', { offline: false, latency: 60, downloadThroughput: 9e6 / 8, uploadThroughput: 9e6 / 8 });
-    }
+    if (kind === 'phone') await throttle(tab);
     // What a new window has to do is done before.
     await tab.waitForTimeout(1000);
     await tab.goto(address);

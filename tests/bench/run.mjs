@@ -54,7 +54,7 @@ try {
   console.log('The panels ...');
   panels.push(...(await page.tasks()));
   console.log('First paints ...');
-  Object.assign(paints, await page.paints(15));
+  Object.assign(paints, await page.paints(15), { post: await page.post() });
   console.log('Files ...');
   Object.assign(files, await page.files(7));
   console.log('Keys in Chromium ...');
@@ -171,6 +171,8 @@ Milliseconds over 15 loads, with a fresh browser, no cache and a local server. T
 ${table(['page', 'first paint', 'takes input', 'interactive', 'longest task'], loads)}
 
 The first click on Load takes ${number(paints.site.press)} ms. The essay's cumulative layout shift is ${paints.essay.shift.toFixed(3)}.
+
+In a post whose figures [load on use](embed.md#lazy-loading-and-layout-shift), the phone draws a key ${number(paints.post.key)} ms after the first touch of its field, and loads the bare page in ${number(paints.post.bare)} ms (medians of 7, by \`tests/bench/post.mjs\`). The goal is 3 times the bare page.
 
 ## Charts
 

@@ -400,7 +400,7 @@ test("code for another page is valid, and opens the same scenario", async ({ pag
   expect(found.counts).toEqual([1, 2, 2]);
   expect(sentence).toContain(found.text);
   expect(found.room).toBeGreaterThan(400);
-  expect(found).toMatchObject({ script: "/copartition/co-partition-define.js", link, src: `/copartition/embed.html#${link}` });
+  expect(found).toMatchObject({ script: "/copartition/co-partition-lazy.js", link, src: `/copartition/embed.html#${link}` });
   expect(found.title).toBe(`Copartition: ${await page.locator(".says strong > span").last().textContent()}`);
   expect(found.height).toBeGreaterThan(400);
   await page.evaluate((link) => {
@@ -529,7 +529,6 @@ test("a whole figure for an article is copied, with a word about the files that 
   await open(page, "v1:pin=UNVR");
   await openBox(page);
   await embedPasted(page);
-  await page.getByLabel("Include a static chart").check();
   const code = await copied(page, act(page, "copy-element"));
   await expect(page.getByRole("dialog")).toContainText("needs the files at /copartition/");
   expect(code.trimEnd().split("\n").every((line) => line.trim() !== "")).toBe(true);

@@ -171,8 +171,7 @@ for (const kind of ['copy-element', 'copy-frame', 'download'])
       const saving = kind === 'download' && page.waitForEvent('download');
       const isFramed = kind !== 'copy-element';
       if (isFramed) await iframeAction(page, kind);
-      else
-        for (const label of ['Add hover and animation', 'Include a static chart']) await page.getByLabel(label).check();
+      else await page.getByLabel('Add hover and animation').check();
       await act(page, kind).click();
       const file = await saving;
       if (file) await file.saveAs(info.outputPath(file.suggestedFilename()));
@@ -186,6 +185,7 @@ for (const kind of ['copy-element', 'copy-frame', 'download'])
       };
 
       const figure = await visit(page);
+      if (!isFramed) await page.getByRole('button', { name: 'Explore' }).click();
       if (!isStatic) {
         await expect(figure.locator('.result')).toContainText('0 of 10');
         await expect(figure.locator('.result')).not.toContainText('10 of 10');

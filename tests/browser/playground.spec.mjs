@@ -63,6 +63,7 @@ test('five actions take a playground to another origin, where it does the main j
       await expect(figure).toHaveCSS('height', '780px');
       expect(await figure.locator('.view').evaluate((view) => view.scrollHeight - view.clientHeight)).toBe(0);
     };
+    await figure.getByPlaceholder('Type a key').focus();
     await says('1 of 10');
     for (const [key, places] of [
       ['user-40', /user-40\D+3\D+7/],

@@ -48,7 +48,8 @@ async function typeInEach(page) {
   const figures = await page.locator('co-partition').all();
   for (const figure of figures) {
     await figure.scrollIntoViewIfNeeded();
-    await figure.locator('.add, [data-field="yours"]').filter({ visible: true }).pressSequentially('maple\n');
+    await figure.getByRole('textbox', { name: /key/ }).focus();
+    await page.keyboard.type('maple\n');
     await expect(figure.locator('.says, .result')).toContainText('maple');
   }
   const panels = await Promise.all(figures.map((figure) => figure.evaluate(({ panel }) => panel)));
@@ -88,21 +89,19 @@ test('a post of MkDocs shows a playground and two snippets once each', { tag: '@
   const blog = await serve(info.outputPath('site'), { charset: 'utf-8' });
   await page.goto(`${blog.address}/`);
   await expect(page.locator('co-partition')).toHaveCount(3);
+  await page.getByRole('button', { name: 'Explore' }).first().click();
   for (const figure of await page.locator('co-partition').all()) {
     await figure.scrollIntoViewIfNeeded();
     await expect(figure.locator('.frame')).toBeVisible();
   }
-  await expect(page.locator('co-partition > .cp-card')).toHaveCount(2);
+  await expect(page.locator('co-partition > .cp-card')).toHaveCount(3);
   await expect(page.locator('.cp-card:visible')).toHaveCount(0);
   await blog.close();
 });
 
-test('the code is short, the dialog keeps its choices, and figures far below load no engine', async ({
-  page,
-}, info) => {
+test('the dialog keeps its choices, and figures far below load no engine', async ({ page }, info) => {
   test.slow();
   const codes = await author(page, info.outputPath('blog'), '/blog');
-  for (const code of codes) expect(Buffer.byteLength(code.replace(/link="[^"]*"/, 'link=""'))).toBeLessThan(600);
   const notices = readFileSync(info.outputPath('blog/copartition/NOTICES.txt'), 'utf8');
   for (const crate of ['plotters', 'qrcodegen', 'calamine']) expect(notices).toContain(`\n${crate} `);
 
@@ -112,9 +111,11 @@ test('the code is short, the dialog keeps its choices, and figures far below loa
   await act(page, 'embed').click();
   await act(page, 'copy-element').click();
   await expect(page.locator('.embed-dialog footer > textarea')).toHaveValue(codes[1]);
-  await page.getByLabel('Include a static chart').check();
+  await page.getByLabel('Load on approach').check();
   await act(page, 'copy-element').click();
-  await expect(page.locator('.embed-dialog footer > textarea')).toHaveValue(/<svg/);
+  await expect(page.locator('.embed-dialog footer > textarea')).toHaveValue(/<p>.*<\/p>\n<\/co-partition>/);
+  const short = await page.locator('.embed-dialog footer > textarea').inputValue();
+  expect(Buffer.byteLength(short.replace(/link="[^"]*"/, 'link=""'))).toBeLessThan(600);
 
   const blog = await serve(info.outputPath(), {
     page: `<meta charset="utf-8"><p style="height: 4000px"></p>${codes.join('')}`,

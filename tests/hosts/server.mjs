@@ -19,12 +19,13 @@ const TYPES = {
 /**
  * Serves a folder on a free port.
  * @param {string} folder
- * @param {{charset?: string, headers?: Record<string, string>, page?: string}} [how] what it says of the encoding of pages; further
- * headers; and what stands in `page.html`
+ * @param {{charset?: string, headers?: Record<string, string>, page?: string, hold?: (path: string) => unknown}} [how] what it says of the encoding of pages; further
+ * headers; what stands in `page.html`; and what a response waits for
  */
-export async function serve(folder, { charset, headers = {}, page } = {}) {
+export async function serve(folder, { charset, headers = {}, page, hold } = {}) {
   const server = createServer(async ({ url }, answer) => {
     const path = normalize(decodeURIComponent(new URL(url, "http://localhost").pathname));
+    await hold?.(path);
     if (page && path === "/page.html")
       return answer.writeHead(200, { "content-type": TYPES.html }).end(`<!doctype html><title>A page</title><link rel="icon" href="data:,">${page}`);
     const file = join(folder, path.endsWith("/") ? `${path}index.html` : path);

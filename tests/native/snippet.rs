@@ -41,6 +41,15 @@ fn only_one_choice_of_a_few_values_works_without_a_script() {
 }
 
 #[test]
+fn a_choice_beside_the_readers_key_has_its_states() {
+    for controls in ["yours b=6|8|12", "b=6|8|12 yours"] {
+        let Snippet { markup, needs_script, .. } = snippet("v1:yours=%3Coak%3E", controls).unwrap();
+        assert!(needs_script && markup.contains("data-cp-yours=\"&lt;oak&gt;\""));
+        assert_eq!([markup.matches("<input").count(), markup.matches("data-search-exclude").count()], [3, 3]);
+    }
+}
+
+#[test]
 fn each_state_links_to_its_own_scenario() {
     let snippet = Snippet::new("v1:", "b=6|12", Some("https://example.org/"), &Words::of(Lang::Id)).unwrap();
     for count in [6, 12] {

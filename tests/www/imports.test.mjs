@@ -20,9 +20,11 @@ const WWW = {
   keys: ['pkg', 'base', 'ui', 'panels', 'share', 'figure'],
   lesson: ['base', 'ui', 'share', 'figure'],
   app: ['base', 'ui', 'state', 'panels', 'records', 'figure', 'keys'],
-  element: ['base', 'ui', 'state', 'figure', 'keys', 'lesson', 'app'],
+  early: ['base', 'ui', 'keys'],
+  element: ['base', 'ui', 'state', 'early', 'figure', 'keys', 'lesson', 'app'],
   'co-partition': ['base', 'state', 'prose', 'element'],
   'co-partition-define': ['co-partition'],
+  'co-partition-lazy': ['base', 'ui', 'prose', 'early', 'co-partition', 'co-partition-define'],
   page: [
     'base',
     'ui',

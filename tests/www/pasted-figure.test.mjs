@@ -9,7 +9,14 @@ import { figureCode, frameCode, scriptCode } from '../../www/share/address.js';
 import { toMdx } from '../engine.mjs';
 
 const site = 'https://example.org/copartition/';
-const read = (text) => pastedFigure(text, { presets: ['hot-region'], site });
+const known = { presets: ['hot-region'], site };
+
+/** The scenario and the figure, without what the code around it says. */
+function read(text) {
+  const pasted = pastedFigure(text, known);
+  for (const name of ['place', 'files', 'hasChart']) delete pasted?.figure?.[name];
+  return pasted;
+}
 
 const link = 'v1:a=4&redis.a=cart:{<key>}&rows=x;y,3';
 const escaped = 'v1:a=4&amp;redis.a=cart:&#123;&lt;key&gt;}&amp;rows=x;y,3';
@@ -92,3 +99,13 @@ for (const text of [
   '["v1:a=3"]',
 ])
   test(`${JSON.stringify(text)} is no figure`, () => assert.equal(read(text), null));
+
+test('only a path counts as the folder of the files, and another origin is named', () => {
+  const filesOf = (folder) => pastedFigure(scriptCode(folder) + figureCode(link, attributes, ''), known).figure.files;
+  for (const folder of ['/blog/copartition/', '../files/']) assert.deepEqual(filesOf(folder), { folder, isPath: true });
+  for (const folder of ['https://cdn.example/', '//cdn.example/', '/\\cdn.example/', '/\t/cdn.example/'])
+    assert.deepEqual(filesOf(folder), { folder: 'https://cdn.example/', isPath: false }, folder);
+  for (const folder of ['javascript:alert(1)//', 'data:text/javascript,1//']) assert.equal(filesOf(folder), undefined);
+  const { figure } = pastedFigure(frameCode({ site: '/blog/', link, attributes, title: '', height: 460 }), known);
+  assert.deepEqual([figure.place, figure.files.folder], ['iframes', '/blog/']);
+});

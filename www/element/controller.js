@@ -205,7 +205,7 @@ export class Controller {
     this.view = this.#lesson = null;
     this.#kind = '';
     this.host.removeAttribute('data-previewing');
-    this.#early.hide();
+    this.#early.stop();
     this.room.empty();
   }
 
@@ -289,6 +289,7 @@ export class Controller {
       style(this.#root, this.#isSmall ? 'compact.css' : 'style.css'),
     ];
     const [offered, module, frame] = await Promise.all([choices(), app, standard, ...loading]);
+    await this.#early.awaitUsedFigure();
     if (signal.aborted) return AGAIN;
     this.store.presets = offered.presets;
     const working = () => {
@@ -314,14 +315,16 @@ export class Controller {
       },
       () => {
         this.#draw();
-        this.#snippet.keepFocus(view.element, () => this.room.give(view.element));
-        this.#announce();
-        this.#early.handOver(view);
+        this.#early.handOver(view, () => {
+          this.#snippet.keepFocus(view.element, () => this.room.give(view.element));
+          this.#announce();
+        });
         this.room.tell('cp-ready');
       },
     ];
     for (const step of steps) {
       await pause();
+      await this.#early.released;
       const choice = this.#snippet.take();
       if (choice) this.actions.edit(...choice);
       const isOutdated = signal.aborted || this.loop.isStopped || this.loop.isStale || this.#lacksMessages;

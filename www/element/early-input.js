@@ -1,62 +1,66 @@
-// Stands in for a view's key input until the engine arrives, and then hands over what was typed or pasted, and the focus.
+// Stands in for a view's controls until the engine arrives, and then hands over what was typed, pasted or pressed, and the focus.
 
 import { formIn } from '../base/form.js';
+import { EarlyField } from '../early/field.js';
+import { StaticControls, cardOf, controlsOf } from '../early/static-controls.js';
 import { acceptAnywhere } from '../keys/anywhere.js';
-import { isImport } from '../keys/typed.js';
-import { el, exactField, isComposing, onPaste, setAttribute, setText } from '../ui/dom.js';
+import { el, setAttribute, setText } from '../ui/dom.js';
+import { liveControl } from './live-control.js';
 
-/** A line that was entered, or a paste or drop. @typedef {{line: string} | {source: string | File, into?: 'list'}} Entered */
+/** @typedef {import('../early/field.js').Entered} Entered */
 
-/** The messages have not loaded yet. @type {Record<string, {label: string, loading: string, entered: string}>} */
-const TEXTS = {
-  en: { label: 'Type a key', loading: 'Loading…', entered: 'entered' },
-  id: { label: 'Ketik key', loading: 'Memuat…', entered: 'masuk' },
-};
+/** In milliseconds. The focus may move while two figures wait for each other. */
+const MAX_WAIT = 2000;
 
 export class EarlyInput {
   #host;
   #store;
   #room;
-  /** It outlives a failure, for the next try. @type {Entered[]} */
-  #entered = [];
   /** While it is shown. @type {AbortController | null} */
   #shown = null;
-  #input = exactField('input', { enterkeyhint: 'enter' });
-  #status = el('span', { role: 'status' });
-  #element = el('div', { class: 'early' }, this.#input, this.#status);
+  /** The field of a figure without a static form. */
+  #field;
+  #element;
 
   /** @param {HTMLElement} host @param {import('./store.js').Store} store @param {import('./room.js').Room} room */
   constructor(host, store, room) {
     this.#host = host;
     this.#store = store;
     this.#room = room;
-    this.#input.addEventListener('keydown', (event) => {
-      if (event.key !== 'Enter' || isComposing(event) || !store.can.keyList || this.#input.value === '') return;
-      this.#add({ line: this.#input.value });
-      this.#input.value = '';
-    });
-    onPaste(this.#input, (event, source) => {
-      if (!store.can.keyList || !isImport(source)) return;
-      event.preventDefault();
-      this.#add({ source, into: 'list' });
-    });
+    this.#field = new EarlyField(() => store.can.keyList);
+    this.#element = el('div', { class: 'early' }, this.#field.input, this.#field.status);
+  }
+
+  /** Resolves once no click on the static figure is under way. */
+  get released() {
+    return controlsOf(this.#host)?.released;
+  }
+
+  /** Lets the static figure that the reader is using become live first. */
+  async awaitUsedFigure() {
+    const used = document.activeElement?.closest(this.#host.localName);
+    if (!used || used === this.#host || controlsOf(used)?.isReplaced !== false) return;
+    await Promise.race([Reflect.get(used, 'settled'), new Promise((resolve) => setTimeout(resolve, MAX_WAIT))]);
   }
 
   /** Shows the input if the view that is loading has one. */
   update() {
-    const [host, element, { can, lesson }] = [this.#host, this.#element, this.#store];
+    const [host, element, { can, lesson, language }] = [this.#host, this.#element, this.#store];
     const { kind, fields } = formIn(host);
     const hasInput = can.keyList || (fields.includes('yours') && !host.hasAttribute('concealed'));
-    if (!hasInput || lesson !== '') return this.hide();
+    if (!hasInput || lesson !== '' || controlsOf(host)) return this.hide();
+    const card = !this.#shown && cardOf(host);
+    if (card) return void new StaticControls(host, card);
     setAttribute(element, 'data-form', kind);
     setAttribute(element, 'data-only', fields.length === 1);
     setAttribute(element, 'data-later', fields.indexOf('yours') > 0);
     setAttribute(element, 'data-heading', kind === 'captioned' && Boolean(host.getAttribute('heading')));
-    setAttribute(element, 'data-card', host.querySelector('.cp-card') !== null);
-    this.#label();
+    setAttribute(element, 'lang', language);
+    this.#field.label(language);
+    this.#field.showLoading();
     if (this.#shown) return;
     this.#shown = new AbortController();
-    if (can.reader) acceptAnywhere(element, can.document, (source) => this.#add({ source }), this.#shown.signal);
+    if (can.reader) acceptAnywhere(element, can.document, (source) => this.#field.add({ source }), this.#shown.signal);
     this.#room.works.after(element);
     if (kind === 'playground') this.#room.measureFallback();
   }
@@ -67,34 +71,38 @@ export class EarlyInput {
     this.#element.remove();
   }
 
-  /** @param {Entered} entered */
-  #add(entered) {
-    this.#entered.push(entered);
-    this.#label();
-  }
-
-  #label() {
-    const [{ language }, count] = [this.#store, this.#entered.length];
-    const { label, loading, entered } = TEXTS[language];
-    setAttribute(this.#element, 'lang', language);
-    for (const name of ['placeholder', 'aria-label']) setAttribute(this.#input, name, label);
-    setText(this.#status, count > 0 ? `${loading}\n${count} ${entered}` : loading);
-  }
-
-  /** @param {{element: HTMLElement, replay?: (entered: Entered[]) => void}} view a visible one */
-  handOver(view) {
-    const early = this.#input;
-    const live = view.element.querySelector('[data-field="add"], [data-field="yours"]');
-    if (!(live instanceof HTMLInputElement)) return this.hide();
-    // This also commits a word that a phone's keyboard is composing.
-    if (this.#host.shadowRoot?.activeElement === early) live.focus({ preventScroll: true });
+  /** Nothing is loading any more. A static figure keeps its controls, and what was typed. */
+  stop() {
     this.hide();
-    if (early.value !== '') {
-      live.value = early.value;
-      live.setSelectionRange(early.selectionStart, early.selectionEnd);
-      live.dispatchEvent(new Event('input', { bubbles: true }));
-      early.value = '';
-    } else if (live.matches(':focus')) live.select();
-    if (this.#entered.length > 0) view.replay?.(this.#entered.splice(0));
+    const controls = controlsOf(this.#host);
+    if (controls) setText(controls.field.status, '');
+  }
+
+  /** @param {{element: HTMLElement, replay?: (entered: Entered[]) => void}} view @param {() => void} show puts the view in the fallback's place */
+  handOver(view, show) {
+    const controls = controlsOf(this.#host);
+    const { input: early, entered } = controls?.field ?? this.#field;
+    const focused = controls ? controls.focused : this.#host.shadowRoot?.activeElement;
+    show();
+    const live = view.element.querySelector('[data-field="add"], [data-field="yours"]');
+    if (live instanceof HTMLInputElement) {
+      // This also commits a word that a phone's keyboard is composing.
+      if (focused === early) live.focus({ preventScroll: true });
+      if (early.value !== '') {
+        live.value = early.value;
+        live.setSelectionRange(early.selectionStart, early.selectionEnd);
+        live.dispatchEvent(new Event('input', { bubbles: true }));
+        early.value = '';
+      } else if (live.matches(':focus')) live.select();
+      if (entered.length > 0) view.replay?.(entered.splice(0));
+    }
+    this.stop();
+    if (!controls) return;
+    controls.isReplaced = true;
+    if (focused instanceof HTMLButtonElement) liveControl(view.element, focused)?.focus({ preventScroll: true });
+    for (const pending of controls.pending.splice(0)) {
+      if (typeof pending === 'function') pending();
+      else if (pending.name !== 'explore') liveControl(view.element, pending)?.click();
+    }
   }
 }

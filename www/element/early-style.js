@@ -26,9 +26,6 @@ export const EARLY_STYLE = `
 .early[data-later] { margin-inline-start: auto; }
 .early[data-form='captioned'][data-only] { --top: 10px; --left: 75px; max-width: none; height: 38px; }
 .early[data-heading] { --heading: 26px; }
-.early[data-form='captioned'][data-card] ~ slot { top: 0; }
-.early[data-form='captioned'] ~ slot::slotted(.cp-card) { padding-top: 64px !important; }
-.early[data-form='captioned'][data-heading] ~ slot::slotted(.cp-card) { padding-top: 12px !important; row-gap: 52px; }
 
 @container copartition (width >= 512px) {
   .early[data-form='captioned'][data-only] { --right: 17px; --left: 129px; }

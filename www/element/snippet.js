@@ -20,7 +20,7 @@ export class SnippetChoice {
 
   /** Runs `replace`, and focuses the figure's control if the snippet's had the focus. @param {HTMLElement} figure @param {() => void} replace */
   keepFocus(figure, replace) {
-    const hadFocus = this.#host.querySelector('.cp-card :focus') !== null;
+    const hadFocus = this.#host.querySelector('.cp-card :is(input, a, .cp-table):focus') !== null;
     replace();
     const controls = /** @type {NodeListOf<HTMLElement>} */ (
       figure.querySelectorAll(".fields :is([aria-pressed='true'], [aria-checked='true'], select)")

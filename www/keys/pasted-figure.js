@@ -101,6 +101,21 @@ function fromAnchors(text, known) {
   return { link: current.link, figure: { size: 'captioned', controls, ...(title && { heading: unescaped(title) }) } };
 }
 
+/** The folder of a script's or frame's address. @param {string} src @returns {Figure['files']} */
+function filesOf(src) {
+  const [, folder] = /^([^?#]*\/|)(?:co-partition-(?:lazy|define)\.js|embed\.html)(?:[?#]|$)/.exec(src.trim()) ?? [];
+  // An address with a host of its own has the same origin against any base.
+  const [one, other] = ['https://a.invalid/', 'https://b.invalid/'].map((base) =>
+    folder !== undefined && URL.canParse(folder, base) ? new URL(folder, base) : null,
+  );
+  if (!one || !other || !/^https?:$/.test(one.protocol)) return undefined;
+  const isPath = one.origin !== other.origin && !/^[^/]*:/.test(folder);
+  return { folder: isPath ? folder || './' : one.href, isPath };
+}
+
+/** @param {Pasted | null} pasted @param {Partial<Figure>} code what the code around the figure says @returns {Pasted | null} */
+const inCode = (pasted, code) => pasted && { ...pasted, figure: pasted.figure && { ...pasted.figure, ...code } };
+
 /** The first figure in a text; null if the text is anything else, such as a list of URLs. @param {string} pasted @param {Known} known @returns {Pasted | null} */
 export function pastedFigure(pasted, known) {
   if (pasted.length > MAX_LENGTH) return null;
@@ -112,7 +127,13 @@ export function pastedFigure(pasted, known) {
     return isLink ? { link, figure: null } : null;
   }
   const [element] = tags(text, 'co-partition');
-  if (element) return fromAttributes(element, known);
-  const [framed] = [...tags(text, 'iframe')].flatMap(({ src = '' }) => fromAddress(src, known) ?? []);
+  if (element) {
+    const [files] = [...tags(text, 'script')].flatMap(({ src = '' }) => filesOf(src) ?? []);
+    const place = text === pasted.trim() ? 'html' : 'mdx';
+    return inCode(fromAttributes(element, known), { place, files, hasChart: /cp-card|<svg|<img/.test(text) || !files });
+  }
+  const [framed] = [...tags(text, 'iframe')].flatMap(
+    ({ src = '' }) => inCode(fromAddress(src, known), { place: 'iframes', files: filesOf(src) }) ?? [],
+  );
   return framed ?? (/^(<|!?\[)/.test(text) ? fromAnchors(text, known) : null);
 }

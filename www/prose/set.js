@@ -1,19 +1,11 @@
 // <co-partition-set for="ID" fields="b=6">: an inline button that sets link fields of a figure.
 
 import { engine } from '../base/engine.js';
-import { el } from '../ui/dom.js';
 import { Bound } from './bound.js';
+import { addButton } from './set-button.js';
 
-const STYLE = `
-button { margin: 0; padding: 0 0.4em; border: 1px solid color-mix(in srgb, currentColor 55%, transparent); border-radius: 0.35em;
-  background: color-mix(in srgb, currentColor 6%, transparent); color: inherit; font: inherit; line-height: 1.3; text-align: start; cursor: pointer; }
-button:hover { border-color: currentColor; }
-`;
 /** The issues that make a field wrong in any scenario. */
 const MISTAKES = ['unknown-field', 'not-a-choice', 'not-a-number', 'ambiguous-client'];
-
-/** @type {CSSStyleSheet | undefined} */
-let sheet;
 
 export class CoPartitionSet extends Bound {
   static observedAttributes = ['for', 'fields'];
@@ -23,11 +15,7 @@ export class CoPartitionSet extends Bound {
 
   constructor() {
     super();
-    const button = el('button', { type: 'button', part: 'button' }, el('slot'));
-    if (!sheet) (sheet = new CSSStyleSheet()).replaceSync(STYLE);
-    const root = this.attachShadow({ mode: 'open' });
-    root.adoptedStyleSheets = [sheet];
-    root.append(button);
+    addButton(this);
     this.addEventListener('click', () => this.figure?.apply(this.linkFields));
   }
 

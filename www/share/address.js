@@ -52,16 +52,16 @@ export function presetPage(link, presets) {
 }
 
 /** Some Markdown parsers would put an unknown element into a paragraph, and so move its content out of it. @param {string} element */
-export const inBlock = (element) => `<div style="margin-bottom: 1em">\n${element}\n</div>\n`;
+export const inBlock = (element, isStyled = true) => `<div${isStyled ? ' style="margin-bottom: 1em"' : ''}>\n${element}\n</div>\n`;
 
 /** The element with a static figure inside. `data-controls` survives a minifier. @param {string} link @param {Record<string, string>} attributes @param {string} figure */
-export const figureCode = (link, attributes, figure) => inBlock(`<co-partition link="${html(link)}"${attributesCode({ ...attributes, ...(attributes.controls && { 'data-controls': attributes.controls }) })}>\n${figure}</co-partition>`);
+export const figureCode = (link, attributes, figure, isStyled = true) => inBlock(`<co-partition link="${html(link)}"${attributesCode({ ...attributes, ...(attributes.controls && { 'data-controls': attributes.controls }) })}>\n${figure}</co-partition>`, isStyled);
 
 /** A figure's result as its only fallback. @param {string} result */
 export const resultCode = (result) => `<p>${html(result)}</p>\n`;
 
-/** The tag that makes a page's figures live. @param {string | null} site */
-export const scriptCode = (site) => `<script type="module" src="${html(site ?? NO_SITE)}co-partition-define.js"></script>\n`;
+/** The tag that makes a page's figures live when a reader needs them. @param {string | null} site */
+export const scriptCode = (site) => `<script type="module" src="${html(site ?? NO_SITE)}co-partition-lazy.js"></script>\n`;
 
 /** Shrinks an iframe to its content. On a site that removes scripts, the iframe keeps the height that a phone needs. */
 export const RESIZE_SCRIPT = `<script>addEventListener('message', ({ source, data }) => { if (data?.type === 'copartition:height') for (const frame of document.querySelectorAll('iframe')) if (frame.contentWindow === source) frame.height = Math.min(data.height, 4000); });</script>\n`;

@@ -41,6 +41,15 @@ export function confirmation(link, states, peek) {
   }
 }
 
+/** Whether a field is about the consumer group, in a figure of partitions whose result no group changes. @param {string} field @param {string} link @param {string[]} states @param {Peek} peek */
+export function isOfUnusedGroup(field, link, states, peek) {
+  if (field !== 'members' && field !== 'assignor') return false;
+  return ['', ...states].every((state) => {
+    const { settings, verdict } = peek(`${link}&${state}`).report;
+    return ['mapping', 'alignment'].includes(settings.panel) && verdict.id !== 'parted-consumers';
+  });
+}
+
 /** A field's value as a phrase; empty for one that the chart shows, such as the number of topics. @param {string} field @param {import('../base/settings.js').Shown} now */
 function phrase(field, { report, words, offers }) {
   const { settings, consumers } = report;

@@ -6,11 +6,13 @@ export class EmbedChoices {
   place = 'html';
   width = innerWidth < 700 ? 'phone' : 'article';
   isLive = false;
-  hasStaticChart = false;
+  loadsOnApproach = false;
   /** These are undefined until the author sets them. @type {string | undefined} */
   theme;
   /** @type {string | undefined} */
   folder;
+  /** The folder of a pasted figure on another origin. It is only offered. @type {string | undefined} */
+  offeredFolder;
   /** @type {string | undefined} */
   size;
   /** @type {boolean | undefined} */
@@ -27,8 +29,17 @@ export class EmbedChoices {
     if (starts !== this.#starts || pasted !== this.#pasted) {
       this.figures = new Map(pasted ? [[report.settings.panel, pasted]] : []);
     }
-    if (pasted && pasted !== this.#pasted) this.size = this.hasYourKey = this.theme = undefined;
+    if (pasted && pasted !== this.#pasted) this.#restore(pasted);
     [this.#starts, this.#pasted] = [starts, pasted];
+  }
+
+  /** @param {Figure} pasted */
+  #restore({ place, files, hasChart }) {
+    this.size = this.hasYourKey = this.theme = undefined;
+    this.place = place ?? this.place;
+    if (place === 'html') [this.isLive, this.loadsOnApproach] = [files !== undefined, !hasChart];
+    if (files?.isPath) this.folder = files.folder;
+    this.offeredFolder = files?.isPath ? undefined : files?.folder;
   }
 }
 

@@ -22,7 +22,7 @@ import {
   siteOf,
 } from './address.js';
 import { disclosure } from './disclosure.js';
-import { assumedLine, confirmation } from './embed-assumed.js';
+import { assumedLine, confirmation, isOfUnusedGroup } from './embed-assumed.js';
 import { choicesFor } from './embed-choices.js';
 import { ARCHIVE, engineWarning, folderField, hasArchive, loadArchive } from './embed-files.js';
 import { choiceRow, embedForm } from './embed-form.js';
@@ -92,7 +92,8 @@ export class EmbedDialog {
     this.#scenario = report.link;
     const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
     this.#kept = choicesFor(host, this.#shown);
-    this.#folderField = folderField(words, this.#publicSite ?? NO_SITE, this.#folder, (folder) => {
+    const folders = { usual: this.#publicSite ?? NO_SITE, initial: this.#folder, offered: this.#kept.offeredFolder };
+    this.#folderField = folderField(words, folders, (folder) => {
       this.#kept.folder = folder;
       this.#showResult('', '');
     });
@@ -166,7 +167,7 @@ export class EmbedDialog {
   }
 
   /** Lists the assumed values that a figure depends on, and returns its link, which has them as given. @param {import('./embed-idea.js').Embed} embed */
-  #confirm({ attributes: { controls = '' }, fields, basis = this.#shown, states = [], table = [] }) {
+  #confirm({ attributes: { controls = '', caption }, fields, basis = this.#shown, states = [], table = [] }) {
     const { peek } = this.#stage;
     const link = replaceFields(basis.report.link, fields);
     const { assumed, fields: confirming } = confirmation(link, states, peek);
@@ -174,7 +175,9 @@ export class EmbedDialog {
     const others = assumed.filter(
       (field) => states.length === 0 || !controls.split('=', 1)[0].split(' ').includes(field),
     );
-    setText(this.#assumed, assumedLine(others, basis));
+    const isListed = (/** @type {string} */ field) =>
+      caption === undefined || !isOfUnusedGroup(field, link, states, peek);
+    setText(this.#assumed, assumedLine(others.filter(isListed), basis));
     this.#confirming = confirming;
     return replaceFields(confirming ? peek(`${link}&${confirming}`).report.link : link, table);
   }
@@ -303,13 +306,13 @@ export class EmbedDialog {
     const isOptional = !needsEngine(this.#attributes, this.#shown.report);
     return [
       isOptional ? this.#checkbox('isLive', 'embed.live') : '',
-      this.#isLive ? this.#checkbox('hasStaticChart', 'embed.static') : '',
+      this.#isLive ? this.#checkbox('loadsOnApproach', 'embed.onApproach') : '',
       this.#action(this.#isLive ? 'element' : 'snippet', 'copy-element', () => this.#copy(this.#elementCode())),
       ...(this.#isLive ? this.#hosting() : []),
     ];
   }
 
-  /** @param {'isLive' | 'hasStaticChart'} name @param {string} label a message ID */
+  /** @param {'isLive' | 'loadsOnApproach'} name @param {string} label a message ID */
   #checkbox(name, label) {
     const box = el('input', { type: 'checkbox', name, checked: this.#kept[name] });
     box.addEventListener('change', () => {
@@ -440,19 +443,18 @@ export class EmbedDialog {
     const { dark, report } = this.#shown;
     await this.#height;
     const isDark = this.#theme === 'auto' ? dark : this.#theme === 'dark';
-    const isShort = this.#isLive && !this.#kept.hasStaticChart;
+    const isShort = this.#isLive && this.#kept.loadsOnApproach;
     const { lead, html } = await this.#fallback((svg) => svg(NARROW, isDark));
     const figure = isShort ? resultCode(inLine(lead)) : html();
     if (!report.linkComplete) return figure;
-    // A snippet has its own height.
+    // A static form has its own height.
     const room =
-      'caption' in this.#attributes && !isShort
+      isShort || fixedHeight(this.#attributes)
         ? ''
-        : `display: flow-root; min-height: ${fixedHeight(this.#attributes) || this.#preview.heights.at(-1)}px`;
+        : `display: flow-root; min-height: ${this.#preview.heights.at(-1)}px`;
     const attributes = { ...this.#attributes, ...(this.#full && { full: this.#full }), ...(room && { style: room }) };
-    return (
-      (this.#isLive ? scriptCode(this.#folder) : '') + figureCode(await toFragment(this.#link), attributes, figure)
-    );
+    const script = this.#isLive ? scriptCode(this.#folder) : '';
+    return script + figureCode(await toFragment(this.#link), attributes, figure, !isShort);
   }
 
   /** @param {import('./embed-static.js').Charts} charts */

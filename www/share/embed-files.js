@@ -30,9 +30,9 @@ export async function engineWarning(words) {
 
 /**
  * The field for the address of the files. `onChange` gets a folder's address, or undefined if the field is empty.
- * @param {import('../base/words.js').Words} words @param {string} usual @param {string} initial @param {(folder?: string) => void} onChange
+ * @param {import('../base/words.js').Words} words @param {{usual: string, initial: string, offered?: string}} folders @param {(folder?: string) => void} onChange
  */
-export function folderField(words, usual, initial, onChange) {
+export function folderField(words, { usual, initial, offered }, onChange) {
   const hint = el('p', { class: 'hint', id: freshId() }, words.text('embed.folderHint'));
   const input = exactField('input', {
     value: initial,
@@ -41,5 +41,15 @@ export function folderField(words, usual, initial, onChange) {
     'aria-describedby': hint.id,
   });
   input.addEventListener('input', () => onChange(input.value.trim().replace(/[^/]$/, '$&/') || undefined));
-  return el('div', {}, el('label', { class: 'embed-values' }, el('b', {}, words.text('embed.folder')), input), hint);
+  const label = el('label', { class: 'embed-values' }, el('b', {}, words.text('embed.folder')), input);
+  if (!offered || offered === initial) return el('div', {}, label, hint);
+  // Pasted code may come from anyone, so its script is never adopted unasked.
+  const use = el('button', { type: 'button', class: 'link under' }, words.text('embed.useFolder', { folder: offered }));
+  const offer = el('p', { class: 'hint' }, words.text('embed.pastedFolder', { host: new URL(offered).host }), ' ', use);
+  use.addEventListener('click', () => {
+    onChange((input.value = offered));
+    input.focus();
+    offer.remove();
+  });
+  return el('div', {}, label, hint, offer);
 }

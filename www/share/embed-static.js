@@ -33,5 +33,7 @@ export async function captionedFallback(stage, link, { controls = '', heading = 
   const { view } = stage.scene(link);
   const lead = plain(view.caption(language).line);
   view.free();
-  return { lead, html: () => language.snippet(link, controls, full, heading) };
+  const html = () =>
+    controls === 'playground' ? language.playground(link, full) : language.snippet(link, controls, full, heading);
+  return { lead, html };
 }

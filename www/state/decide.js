@@ -134,7 +134,9 @@ function readingOf(situation, { kind, isAsTyped, counted }, effect) {
 /** @param {Situation} situation @param {Input} input @returns {Decision} */
 export function decide(situation, input) {
   const [effect, { kind, key, fitsFormats }] = [effectOf(situation, input), input];
-  const pins = kind === 'key' && (situation.can.authorKeys || /^\s|\s$/.test(key ?? ''));
+  const pins = situation.can.authorKeys
+    ? kind === 'key' || kind === 'share'
+    : kind === 'key' && /^\s|\s$/.test(key ?? '');
   const settings = effect === 'add' && !situation.listsCommand ? 'all' : fitsFormats ? 'formats' : 'none';
   const reading = readingOf(situation, input, effect);
   return { effect, topics: topicsOf(situation, input), settings, panel: panelOf(situation, input), reading, pins };

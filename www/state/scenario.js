@@ -46,6 +46,9 @@ import { settledPairing } from './pairing.js';
  * @property {string} controls the element's attribute
  * @property {string} [heading]
  * @property {string} [theme]
+ * @property {'html' | 'mdx' | 'iframes'} [place] the kind of site that its code is for
+ * @property {{folder: string, isPath: boolean}} [files] where its code loads the files from: a path, or an address on any origin
+ * @property {boolean} [hasChart] whether its code has a static chart
  * @property {string} [link] the scenario that it had when it was pasted or last edited
  */
 /**

@@ -26,6 +26,6 @@ export async function manifest() {
     ...(repository && { repository: { type: 'git', url: `git+${repository.replace(/(\.git)?$/, '.git')}` }, bugs: `${repository}/issues` }),
     ...Object.fromEntries(Object.entries(all).filter(([field]) => !OWN.includes(field))),
     // Not in the project's own, where these files have other names.
-    sideEffects: ['./co-partition-define.js', './copartition.js'],
+    sideEffects: ['./co-partition-define.js', './co-partition-lazy.js', './copartition.js'],
   };
 }

@@ -1,0 +1,52 @@
+// A key field that works before the engine has arrived. What is entered waits for the live view.
+
+import { isImport } from '../keys/typed.js';
+import { el, exactField, isComposing, onPaste, setAttribute, setText } from '../ui/dom.js';
+
+/** A line that was entered, or a paste or drop. @typedef {{line: string} | {source: string | File, into?: 'list'}} Entered */
+
+/** The messages have not loaded yet. */
+const TEXTS = {
+  en: { label: 'Type a key', loading: 'Loading…', entered: 'entered' },
+  id: { label: 'Ketik key', loading: 'Memuat…', entered: 'masuk' },
+};
+
+export class EarlyField {
+  /** It outlives a failure, for the next try. @type {Entered[]} */
+  entered = [];
+  input = exactField('input', { enterkeyhint: 'enter' });
+  status = el('span', { role: 'status' });
+  #texts = TEXTS.en;
+
+  /** @param {() => boolean} hasList whether the view takes many keys */
+  constructor(hasList) {
+    const { input } = this;
+    input.addEventListener('keydown', (event) => {
+      if (event.key !== 'Enter' || isComposing(event) || !hasList() || input.value === '') return;
+      this.add({ line: input.value });
+      input.value = '';
+    });
+    onPaste(input, (event, source) => {
+      if (!hasList() || !isImport(source)) return;
+      event.preventDefault();
+      this.add({ source, into: 'list' });
+    });
+  }
+
+  /** @param {'en' | 'id'} language */
+  label(language) {
+    this.#texts = TEXTS[language];
+    for (const name of ['placeholder', 'aria-label']) setAttribute(this.input, name, this.#texts.label);
+  }
+
+  /** @param {Entered} entered */
+  add(entered) {
+    this.entered.push(entered);
+    this.showLoading();
+  }
+
+  showLoading() {
+    const [{ loading, entered }, count] = [this.#texts, this.entered.length];
+    setText(this.status, count > 0 ? `${loading}\n${count} ${entered}` : loading);
+  }
+}

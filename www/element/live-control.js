@@ -1,0 +1,17 @@
+// Finds the control that takes the place of a static figure's button. Published posts contain these names and values.
+
+/** @param {HTMLElement} view @param {HTMLButtonElement} button @returns {HTMLElement | undefined} */
+export function liveControl(view, { name, value }) {
+  const stepper = `.stepper:has([data-field="${CSS.escape(name)}"])`;
+  /** @type {Record<string, string>} */
+  const selectors = {
+    panel: `[role="tab"][data-panel="${CSS.escape(value)}"]`,
+    keys: '.drawer',
+    tags: '.redis-bar [role="switch"]',
+    play: '[data-act="play"]',
+    explore: '.fields :is([aria-pressed="true"], input, select), [data-act^="play"], [tabindex="0"]',
+  };
+  const selector = selectors[name] ?? `${stepper} .step:${value === '-1' ? 'first' : 'last'}-child`;
+  const controls = /** @type {HTMLElement[]} */ ([...view.querySelectorAll(selector)]);
+  return controls.find((control) => control.checkVisibility({ checkVisibilityCSS: true }));
+}
