@@ -10,6 +10,7 @@ div { --cp-segment: 30px; display: flex; flex-wrap: wrap; justify-content: space
 .beside + slot::slotted(form) { justify-content: end !important; }
 label { display: flex; align-items: center; }
 b { flex: none; font-weight: 600; }
+b::first-letter { text-transform: uppercase; }
 input, button { height: 30px; margin: 0; padding: 0 6px; border: 1px solid var(--cp-edge); border-radius: 6px; background: var(--cp-surface); color: inherit; font: inherit; }
 input { width: 100%; min-width: 0; }
 .beside input { font-size: 16px; }
