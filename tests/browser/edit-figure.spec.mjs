@@ -61,10 +61,12 @@ test("a new snippet with the author's values pastes back unchanged", async ({ pa
   const frame = await copied(page, await iframeAction(page, 'copy-frame'));
   const tag = (code) => /controls="[^"]*"/.exec(code)[0] + /link="([^"]*)"/.exec(code)[1].split('&amp;').sort();
 
-  for (const code of [snippet, frame, toMdx(snippet)]) {
+  for (const [place, code] of Object.entries({ html: snippet, iframes: frame, mdx: toMdx(snippet) })) {
     await open(page, '', false);
     await paste(page, code);
     await embed(page);
+    await expect(page.locator('.embed-actions')).toHaveAttribute('data-place', place);
+    await page.locator('.embed-options button[data-value="html"]').click();
     expect(tag(await copied(page))).toBe(tag(snippet));
   }
 });
@@ -114,11 +116,8 @@ test('one line lists the assumed values of the figure, and the page keeps them',
   const before = await linkOf(page);
   const dialog = await embed(page);
   const line = dialog.getByText('The figure is computed with these assumptions');
-  await expect(line).toContainText(/6 partitions for my-topic, the Java client, text keys, \d+ consumers/);
-  await expect(line).not.toContainText(/8 partitions|master/);
-  // The consumer group matters only where the counts are equal.
-  await valuesField(dialog).fill('8, 12');
-  await expect(line).not.toContainText('consumers');
+  await expect(line).toContainText(/6 partitions for my-topic, the Java client, and text keys/);
+  await expect(line).not.toContainText(/8 partitions|master|consumers/);
   expect(await linkOf(page)).toBe(before);
 });
 

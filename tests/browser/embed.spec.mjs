@@ -73,7 +73,7 @@ test("taken out and put in again, while it loads and later, it is as it was, and
   const last = page.locator("co-partition").last();
   await typeKeys(last, "typed,1\n");
   await last.evaluate((element) => element.edit("rows", "set"));
-  await expect.poll(() => last.evaluate(({ link }) => link)).toBe("v1:a=5&rows=set");
+  await expect.poll(() => last.evaluate(({ link }) => link)).toBe("v1:a=5&rows=set&redis.keys=auto");
 });
 
 /** The fallback as it was written, one line that says why, and nothing of the element half drawn. */

@@ -67,7 +67,7 @@ test("a result waits for the guess, its explanation does not, and the reader's k
   await page.goto('/essay/index.html');
   await visit(page.locator('#hash'));
   await page.getByRole('button', { name: 'jakarta' }).press('Enter');
-  await expect(page.locator('#hash input')).toHaveValue('jakarta');
+  await expect(page.locator('#hash .frame input')).toHaveValue('jakarta');
   const guess = guessOf(page, 'topics');
   await visit(page.locator('#topics'));
   await expect(guess.getByRole('button', { pressed: true })).toHaveCount(0);
@@ -172,7 +172,7 @@ for (const [name, key] of [
       await page.goto(`/essay/${name}.html`);
       const reserved = await boxes(page);
       await visit(page.locator('#hash'));
-      await page.locator('#hash input').fill(key);
+      await page.locator('#hash .frame input').fill(key);
       await expect.poll(() => page.locator('#hash').evaluate((one) => one.report.yours.key)).toBe(key);
       for (const figure of await page.locator('co-partition[controls*="="]:has(+ .yours)').all()) {
         await visit(figure);

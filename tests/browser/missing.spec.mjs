@@ -44,7 +44,7 @@ for (const [file, how, said = file, tag = "@full"] of [
     await again(page).click();
     await expect(sentence(page)).toContainText("All 10 keys have matching partitions.");
     await expect(line).toHaveCount(0);
-    await expect(page.getByRole("button", { name: "Share" })).toBeVisible();
+    await expect(page.getByRole("button", { name: "Share", exact: true })).toBeVisible();
     problems.splice(0);
   });
 
@@ -52,7 +52,7 @@ test("a style sheet of the page that is missing is named, and the page works", {
   await page.route("**/first.css", ways["is missing"]);
   await open(page, "v1:b=6");
   await expect(page.locator(".missing")).toContainText("first.css");
-  await expect(page.getByRole("button", { name: "Share" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Share", exact: true })).toBeVisible();
   problems.splice(0);
 });
 

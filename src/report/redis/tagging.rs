@@ -1,6 +1,6 @@
 //! The hash-tag what-if for complete Redis keys: which keys share a part, and where they would be with that part in braces.
 
-use alloc::{rc::Rc, string::String, sync::Arc, vec::Vec};
+use alloc::{collections::BTreeSet, rc::Rc, string::String, sync::Arc, vec::Vec};
 
 use serde::Serialize;
 
@@ -13,6 +13,7 @@ use super::{
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::keys::SMALL_LIST,
+    order::tree_of,
     redis::{slot, tag::segments},
     report::label,
     scenario::{
@@ -263,6 +264,14 @@ pub(super) struct WhatIf {
     pub when_on: Rename,
 }
 
+/// Whether the headline is about a command that has none of these keys. The ids' tags would only make its answer a what-if.
+fn has_unrelated_command(scenario: &Scenario, keys: &Table) -> bool {
+    let Some(text) = scenario.redis.command.as_ref().filter(|_| scenario.evaluates_command()) else { return false };
+    let used = scenario.keys_of(text);
+    let used: BTreeSet<_> = tree_of(used.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())));
+    !used.is_empty() && !keys.rows().any(|(key, _)| key.is_some_and(|key| used.contains(key)))
+}
+
 impl WhatIf {
     /// `None` unless the Redis panel is open on literal keys, or a closed one has ids, and they are within the limit.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
@@ -295,7 +304,7 @@ impl WhatIf {
             Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
             None => plan.is_mostly_tagged() && !plan.adds_tags(),
         };
-        let is_on = options.is_on.unwrap_or(are_tagged);
+        let is_on = options.is_on.unwrap_or(are_tagged) && !(ids.is_some() && has_unrelated_command(scenario, rows));
         let selector_for = |plan| options.part.map_or(Selector::Families(plan), Selector::Part).after(ids);
         let selector = selector_for(Arc::clone(&plan));
         let adds_tags = ids.is_some() || options.part.map_or(plan.adds_tags(), |part| part != Part::Tag);

@@ -142,6 +142,12 @@ fn the_keys_of_a_command_are_as_typed() {
 }
 
 #[test]
+fn a_command_about_other_keys_is_no_what_if() {
+    let report = auto(&["ann", "bob"], "redis.tags=on&redis.command=MGET%20a:1%20b:1");
+    assert_eq!((report.answer.id, report.redis.tagging.unwrap().renamed), ("crossslot", 0));
+}
+
+#[test]
 fn a_command_that_needs_another_tag_overrides_an_id() {
     let report = auto(&["ann", "bob"], "redis.tags=on&redis.command=RENAME%20user:ann%20user:bob");
     assert_eq!(report.answer.id, "answered");
