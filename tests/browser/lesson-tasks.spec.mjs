@@ -141,14 +141,39 @@ test('the editor makes a task of a fix, or says why it cannot', async ({ page })
   await expect(page.locator('[data-solved]')).toHaveText('Solved. Use six.');
 });
 
-test('the editor says that a task leaves a problem @full', async ({ page }) => {
-  const steps = [{ link: 'v1:', question: 'Ours?', changes: ['b=6', 'b=7'], fix: 'Use six.' }];
+test('the editor writes the goal, and says when a change no longer reaches it', async ({ page }) => {
+  const steps = [{ link: 'v1:', question: 'Ours?', changes: ['b=6'] }];
   await page.goto(`/#v1:lesson=new&lesson.text=${encodeURIComponent(JSON.stringify({ steps }))}`);
   await page.getByLabel('A task that leads').fill('Match them.');
   await page.keyboard.press('Tab');
-  const [chart, note] = [page.getByLabel('The chart that shows the fix'), page.getByText('still shows a problem')];
-  await chart.selectOption('2');
-  await expect(note).toBeVisible();
-  await chart.selectOption('1');
-  await expect(note).toBeHidden();
+  await expect.poll(() => decodeURIComponent(page.url())).toContain('"goal":"match"');
+  await page.locator('fieldset input[data-field="a"]').fill('4');
+  await press('Ask about this instead')(page);
+  await expect(page.getByText('does not reach the goal')).toBeVisible();
+  await page.getByLabel('The task is solved when').selectOption('load');
+  await page.getByLabel('Limit, in percent').fill('99');
+  await page.keyboard.press('Tab');
+  await expect(page.getByText('holds from the start')).toBeVisible();
+  await axe(page, 'co-partition');
+});
+
+test('on a slide, Enter leaves the field, and a solved task counts the later tries', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${taskOf(3)}&view=present`);
+  await enter('jakarta')(page);
+  await enter('BBCA')(page);
+  await expect(page.locator('[data-solved]')).toContainText('Solved. 1 of your 2 keys matches.');
+  await page.keyboard.press('ArrowRight');
+  await expect(page).toHaveURL(/lesson.step=4/);
+});
+
+test('a lowered count gets its sentence, and a refused one moves no control', async ({ page }) => {
+  await page.goto(taskOf(4));
+  for (const name of ['Increase: notifications', 'Decrease: notifications']) await press(name)(page);
+  await expect(page.locator('.outcome h2')).toContainText('A real topic could not go back.');
+  const more = page.getByRole('button', { name: 'Increase: notifications' });
+  const box = await more.boundingBox();
+  await page.getByLabel('notifications', { exact: true }).fill('6');
+  await expect(page.getByText('Enter 8 to 16.')).toBeVisible();
+  expect(await more.boundingBox()).toEqual(box);
 });

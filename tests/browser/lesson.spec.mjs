@@ -284,13 +284,11 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
     return new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer).filter((pixel) => pixel === 0xff9a6608).length / canvas.height;
   })).toBeGreaterThan(1);
   const salt = page.getByLabel("salt suffixes");
-  for (const [value, solved] of [["4", 0], ["14", 1]]) {
-    await salt.fill(value);
-    await settled(page);
-    await expect(page.locator("[data-solved]")).toHaveCount(solved);
-  }
+  await salt.fill("14");
+  await expect(page.locator(".solution")).toContainText("away from their payments");
+  await expect(page.locator("[data-solved]")).toHaveCount(0);
   await expect(page.getByLabel("key format", { exact: true })).toBeDisabled();
-  await page.getByRole("button", { name: "Show a solution" }).click();
+  for (const name of ["Hint", "Show a solution"]) await page.getByRole("button", { name }).click();
   await expect(page.locator(".solution")).toContainText("customer, which gives 40%");
   await page.getByRole("button", { name: "Undo" }).click();
   await page.getByLabel("key column", { exact: true }).selectOption("customer");
@@ -303,6 +301,7 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   await expect(page.locator("[data-solved]")).toHaveCount(0);
   await page.getByLabel("command", { exact: true }).fill("MSET order{:}jakarta 1 payment{:}jakarta 2");
   await expect(page.locator(".solution")).toContainText("puts every key in one slot");
+  await expect(page.locator("[data-solved]")).toHaveCount(0);
   await page.getByLabel("command", { exact: true }).fill("MSET order:{jakarta} 1 payment:{jakarta} 2");
   await expect(page.locator("[data-solved]")).toHaveCount(1);
   await axe(page, "co-partition");
@@ -421,7 +420,7 @@ test("once the page is open, lessons and panels need no network", { tag: "@sourc
   await expect(page.locator(".ask h2")).toHaveText("Which partition do they go to?");
   await page.goBack();
   await page.goBack();
-  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   await expect(page.getByRole("button", { name: "Save SVG" })).toBeVisible();
   await (await menu(page, "settings")).locator('[data-value="id"]').click();
   await expect(page.locator(".says")).toContainText("Hanya 1 dari 10");

@@ -36,6 +36,7 @@ function lagTrend(report) {
 const VISIBLE = {
   'alignment.allLineUp': ({ alignment, settings }) => (alignment.keysApart === 0 ? settings.b.partitions : null),
   'answer.id': lagTrend,
+  'redis.spoken.together': ({ redis }) => redis.slotsUsed === 1,
 };
 /** The panels that draw each part of the report. */
 const PANELS = {

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { at } from '../../www/base/paths.js';
 import { stepOf } from '../../www/lesson/course.js';
 import { backward, forward } from '../../www/lesson/moves.js';
-import { best, changed } from '../../www/lesson/puzzle.js';
+import { changed } from '../../www/lesson/puzzle.js';
 import { introduces, positionOf, selected, stepBeside } from '../../www/lesson/selection.js';
 import { english, evaluate, languages } from './lesson-support.mjs';
 
@@ -47,10 +47,9 @@ function checkPuzzle({ link, lead, question, puzzle }) {
     ),
   );
   for (const report of [link, ...tries].map(evaluate)) {
-    for (const { figure } of [...puzzle.goals, puzzle.best ?? {}]) if (figure) assertResolves(figure, report);
-    assertTextsResolve([puzzle.says, puzzle.unmet, puzzle.goalsWith, puzzle.why], report);
+    for (const { figure } of puzzle.goals) if (figure) assertResolves(figure, report);
+    assertTextsResolve([puzzle.says, puzzle.unmet, puzzle.why], report);
   }
-  if (puzzle.best) assert.equal(at(evaluate(best(puzzle, link, evaluate).link), puzzle.best.figure), puzzle.best.has);
 }
 
 for (const { lang, courses, open } of languages)

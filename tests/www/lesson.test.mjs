@@ -34,7 +34,7 @@ test("every step can be read by the engine, and each of its texts is whole", () 
     const texts = [step.lead, step.question, step.take, step.start ?? "", ...step.notes, ...step.guesses].map((text) => say(text)).concat(step.changes.map(({ text }, change) => say(text, change + 1)));
     const { intros, path } = all.open(step);
     texts.push(...[...intros, ...path].map(({ text }) => text.replaceAll("{BBCA}", "")));
-    for (const text of texts) assert.doesNotMatch(text, /[{}]|undefined|null/, name);
+    for (const text of texts) assert.doesNotMatch(text, /[{}]|undefined|(?<!\*\*)null/, name);
     assert.ok(say(step.question).length > 10, name);
   }
 });
@@ -125,7 +125,7 @@ test("each puzzle is open at first, and one change solves it", () => {
   }
 });
 
-test("the key with many small values beats every salt, and a second change is one too many", () => {
+test("the key with many small values is the solution, and a second change is one too many", () => {
   const { puzzle, link } = english.courses.get("puzzles").steps[0];
   const found = best(puzzle, link, work);
   assert.deepEqual([found.setting.name, found.value, found.figure.toFixed(2)], ["key", "customer", "0.40"]);
@@ -237,7 +237,7 @@ test("the chart and headline of every built-in reveal are about its question", (
     "consumers: No key has the same consumer in both topics.",
     "consumers: Idle consumers: 3 of 9.",
     "change: 501 of 1,000 keys move. Each partition splits, like 5 into 5 and 11.",
-    "redis: No. They are in slots 9301 and 7647, so it fails with CROSSSLOT.",
+    "redis: No. They are in slots 9301 and 7647, so Redis refuses. That error is called CROSSSLOT.",
     "plan: No. Here the busiest consumer goes from 60% to 76%.",
     "lag: No. Lag grows by 216 records/s.",
     "lag: New records spread out at once, and the old ones drain gradually.",
@@ -277,11 +277,11 @@ test("every solution of a puzzle has an explanation", () => {
   }
 });
 
-test("a released link to a salted solution is still solved", () => {
+test("a released link to a salt keeps its load, which is no solution under the join", () => {
   const [step] = english.courses.get("puzzles").steps;
   const [link] = scenariosOf(step, "v1:a=3&b=3&rows=jakarta,70;bandung,10;surabaya,8;medan,7;makassar,5&panel=load&a.salted=hot&b.salted=hot&a.salt=19&b.salt=19", 0);
   const report = work(link);
-  assert.deepEqual([report.issues, report.load.a.maxOverMean.toFixed(2), isSolved(step.puzzle, report, link, step.link)], [[], "1.24", true]);
+  assert.deepEqual([report.issues, report.load.a.maxOverMean.toFixed(2), isSolved(step.puzzle, report, link, step.link)], [[], "1.24", false]);
 });
 
 test("literal Redis keys are asked about their slots, since they form no pairs", () => {

@@ -2,11 +2,12 @@
 
 import { encodeValue, fieldsIn } from '../base/fields.js';
 import { load } from '../base/files.js';
+import { conditionsOf } from './goals.js';
 import { panelsOf } from './values.js';
 
 /** @typedef {{set: import('./place.js').Fields, type: string | null, text: string}} Change fields that are set together, or one that a person types */
 /** @typedef {{title: string, text: string}} Intro */
-/** @typedef {{text: string, change: number, task?: string}} Explanation a text, the change whose chart it is about, and for a fix the task that leads to it */
+/** @typedef {{text: string, change: number, task?: string, goal?: string, limit?: number}} Explanation a text, the change whose chart it is about, and for a fix the task that leads to it, with its goal */
 /**
  * @typedef {object} Step
  * @property {Intro[]} intros the terms that it needs; an earlier step may have the same
@@ -93,12 +94,12 @@ export function coursesOf(all, said) {
     const intros = (opening ?? does.intros ?? []).map((/** @type {string} */ id) => said.intros[id]);
     const [why, fix] = ['why', 'fix'].map((part) => ({ text: says[part], change: does[part] }));
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
-    const task = does.task && { ...does.task, ...says.task, nameOf: (/** @type {string} */ value) => says.task.options?.[value] ?? value, solved: () => says.task.solved };
+    const task = does.task && { ...does.task, ...says.task, goals: conditionsOf(does.task.goals), nameOf: (/** @type {string} */ value) => says.task.options?.[value] ?? value, solved: () => says.task.solved };
     return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, task, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, unmet, goalsWith, why, hint, caution, settings, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, says, unmet, goalsWith, why, hint, caution, names: settings ?? said.puzzles.settings } };
+    const { goals: says, unmet, why, hint, rejections, settings, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, goals: conditionsOf(does.goals), says, unmet, why, hint, rejections, names: settings ?? said.puzzles.settings } };
   });
   const schedulesOf = (/** @type {string} */ name) => Object.entries(all.schedules[name] ?? {}).map(([minutes, steps]) => ({ steps, title: said.schedule.replace('{subject}', said.subjects[name]).replace('{n}', minutes) }));
   return new Map([
@@ -110,11 +111,17 @@ export function coursesOf(all, said) {
 /** A string, or the `text` of an object; empty for any other value. @param {any} given @returns {string} */
 export const textIn = (given) => [given, given?.text].find((text) => typeof text === 'string') ?? '';
 
+/** The task of a fix, with its goal if it has one. @param {any} fix @returns {Pick<Explanation, 'task' | 'goal' | 'limit'>} */
+export function taskIn(fix) {
+  const [task, goal, limit] = [textIn(fix?.task), textIn(fix?.goal), fix?.limit];
+  return task ? { task, ...(goal && { goal }), ...(typeof limit === 'number' && limit > 0 && limit <= 1 && { limit }) } : {};
+}
+
 /** @param {any} given @returns {Step} */
 export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [], intro, why, fix }) {
   const changeNumber = (/** @type {unknown} */ given, least = 0) => Math.min(Math.max(Math.trunc(Number(given)) || 0, least), changes.length);
   /** Older files may have these fields with any value. @param {any} given @param {number} usual @returns {Explanation | null} */
-  const explanation = (given, usual) => (textIn(given) ? { text: textIn(given), change: changeNumber(given.change) || usual, ...(textIn(given.task) && { task: textIn(given.task) }) } : null);
+  const explanation = (given, usual) => (textIn(given) || taskIn(given).goal ? { text: textIn(given), change: changeNumber(given.change) || usual, ...taskIn(given) } : null);
   return {
     intros: textIn(intro) ? [{ title: textIn(intro.title), text: textIn(intro) }] : [],
     why: explanation(why, changeNumber(proof, changeNumber(bet))),

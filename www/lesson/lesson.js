@@ -31,6 +31,7 @@ import { Remote } from './remote.js';
 import { introduces, recapOf, selected, stepBeside } from './selection.js';
 import { Stage } from './stage.js';
 import { atFrame, evaluateStep } from './states.js';
+import { keepsTries } from './task.js';
 
 /** @typedef {import('./place.js').Place} Place */
 /** @typedef {import('./course.js').Course} Course */
@@ -78,6 +79,8 @@ export class Lesson {
   #turn = 0;
   /** Whether the next render follows a move to another question or to its answer, and so takes the focus. */
   #movesFocus = false;
+  /** A task's values, if the last move lowered a number. @type {string | null} */
+  #lowered = null;
 
   /** @param {Context} context @param {AbortSignal} signal */
   constructor(context, signal) {
@@ -219,6 +222,7 @@ export class Lesson {
     const position = { isFirst: place.step === course.route[0], isLast: place.step === course.route.at(-1) };
     if (step.puzzle && isSolved(step.puzzle, reports[0], start, step.link)) this.#guesses.set(place.step, SOLVED);
     if (attempt?.isSolved && !this.#guesses.get(taskOf(place.step))) this.#guesses.set(taskOf(place.step), place.page === 'task' ? SOLVED : SHOWN);
+    if (current && attempt?.task.lowered && place.values === this.#lowered) current.headline = [...current.headline, ` ${attempt.task.lowered}`];
     const begun = step.puzzle && this.evaluate(step.link);
     const parts = begun
       ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun, marks: this.#describe(shown.answer.link).marks })
@@ -450,7 +454,8 @@ export class Lesson {
   #set(index, value) {
     if (this.step?.puzzle) return this.#attempts.set(index, value);
     const [attempt, earlier] = [this.#attempt, this.#place.values.split('\n').filter(Boolean)];
-    const values = attempt ? attempt.values.map((old, at) => (at === index ? value : old)) : [...earlier, value].slice(-MAX_SENT);
+    const values = attempt && !keepsTries(attempt.task) ? attempt.values.map((old, at) => (at === index ? value : old)) : [...earlier, value].slice(-MAX_SENT);
+    this.#lowered = Number(value) < Number(attempt?.values[index]) ? values.join('\n') : null;
     this.#place = { ...this.#place, page: attempt ? 'task' : '', values: values.join('\n') };
     this.#change(this.#place, this.#shown?.start ?? 'v1:', 'lesson.setting');
   }

@@ -72,18 +72,17 @@ function task({ step, begun, words, tries, report }) {
   );
 }
 
-/** Why the attempt works, or else the solution that was asked for. @param {Attempt} attempt */
-function solution({ step, changed, isDone, report, words, solution }) {
-  const why = changed.map(({ name }) => filled(step.puzzle.why[name] ?? '', report, null, words));
-  const { best: wanted, caution = '' } = step.puzzle;
-  if (wanted && !String(figure(report, wanted.figure).value).includes(wanted.has)) why.push(caution);
-  const text = isDone ? [el('b', {}, words.text('lesson.puzzle.solved')), ` ${why.join(' ')}`] : [];
-  const state = { 'data-solved': isDone, 'data-answer': isDone || solution !== '' };
+/** Why the attempt works or is rejected, and the help that was asked for. @param {Attempt} attempt */
+function solution({ step: { puzzle, link: start }, link, changed, isDone, report, words, solution }) {
+  const why = changed.map(({ name }) => filled(puzzle.why[name] ?? '', report, null, words));
+  const rejection = puzzle.rejections?.find((text, at) => text && !isMet(puzzle.goals[at], report, link, start)) ?? '';
+  const text = isDone ? [el('b', {}, words.text('lesson.puzzle.solved')), ` ${why.join(' ')}`] : [rejection];
+  const state = { 'data-solved': isDone, 'data-answer': isDone || solution + rejection !== '' };
   return el(
     'div',
     { class: 'found solution', role: 'status', ...state },
     el('p', {}, ...text),
-    el('p', {}, isDone && solution === step.puzzle.hint ? '' : solution),
+    el('p', {}, (isDone || rejection) && solution === puzzle.hint ? '' : solution),
   );
 }
 
@@ -92,12 +91,12 @@ function goals({ step: { puzzle, link: start }, link, changed, report, words }) 
   const n = changed.length;
   const items = puzzle.goals.map((goal, at) => {
     const met = isMet(goal, report, link, start);
-    const condition = changed.map(({ name }) => puzzle.goalsWith?.[name]?.[at]).find(Boolean);
-    const text = (met ? condition : puzzle.unmet?.[at]) || puzzle.says[at];
+    const text = (!met && puzzle.unmet?.[at]) || puzzle.says[at];
     const state = el('span', { class: 'hidden' }, ` (${words.text(met ? 'lesson.puzzle.met' : 'lesson.puzzle.open')})`);
     return el('li', { 'data-met': met }, sign(met ? 'on' : 'hot'), filled(text, report, null, words), state);
   });
   const limit = words.text('lesson.puzzle.free', { n, m: puzzle.most }, n);
+  if (puzzle.settings.length === 1) return el('ul', { class: 'goals' }, ...items);
   return el('ul', { class: 'goals' }, ...items, el('li', {}, sign(n <= puzzle.most ? 'on' : 'hot'), limit));
 }
 

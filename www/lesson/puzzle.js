@@ -11,10 +11,11 @@ import { scenarioIn } from './place.js';
  * @property {number} [below]
  * @property {string | boolean} [is]
  * @property {boolean} [all] whether it is the whole of what it is of
+ * @property {string} [has] a text that it contains
  * @property {string} [keeps] a field whose text stays the same, braces aside
  * @property {boolean} [isNew] whether it is a key that the scenario does not have
  * @property {boolean} [keepsOrder] whether every chosen option must keep the order of records
- * @property {(report: Report, link: string) => boolean} [holds] any other condition
+ * @property {(report: Report, link: string, work?: Work) => boolean} [holds] any other condition
  */
 /**
  * @typedef {object} Setting
@@ -30,9 +31,9 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [candidates] the only values for the solver to try
  */
 /**
- * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], goalsWith?: Record<string, string[]>, names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], best?: {figure: string, has: string}, caution?: string}} Puzzle
- * `solution` has each setting's value, if it takes several changes. `caution` is said of a solution whose value at `best.figure` lacks `best.has`.
- * `unmet` replaces a goal's text until it is met, and `goalsWith` while a setting is changed. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], rejections?: string[]}} Puzzle
+ * `solution` has each setting's value, if it takes several changes. `rejections` say why a move that breaks a goal is no solution.
+ * `unmet` replaces a goal's text until it is met. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
  */
 /** @typedef {Pick<Puzzle, 'goals' | 'settings'> & {most?: number}} Challenge a puzzle or a task */
 /** @typedef {(link: string) => Report} Work */
@@ -54,23 +55,24 @@ export function changed(link, setting, value) {
 /** The settings that are other than at the start. @param {Challenge} puzzle @param {string} link @param {string} start */
 export const changes = ({ settings }, link, start) => settings.filter((setting) => valueIn(setting, link, start) !== valueIn(setting, start, start));
 
-/** Whether a goal is met. @param {Goal} goal @param {Report} report @param {string} link @param {string} start @param {Setting[]} [settings] */
-export function isMet({ figure: name, below, is, all, keeps, isNew, keepsOrder, holds }, report, link, start, settings = []) {
-  if (holds) return holds(report, link);
+/** Whether a goal is met. @param {Goal} goal @param {Report} report @param {string} link @param {string} start @param {Setting[]} [settings] @param {Work} [work] for a goal about another scenario */
+export function isMet({ figure: name, below, is, has, all, keeps, isNew, keepsOrder, holds }, report, link, start, settings = [], work = undefined) {
+  if (holds) return holds(report, link, work);
   if (keepsOrder) return settings.every((setting) => setting.keepsOrder?.includes(valueIn(setting, link, start)));
   const plain = (/** @type {string} */ text) => text.replace(/[{}]/g, '').replace(/\s+/g, ' ').trim();
   if (keeps) return plain(valueOf(link, keeps)) === plain(valueOf(start, keeps));
   const { value, of } = figure(report, name ?? '');
   if (is !== undefined) return value === is;
+  if (has) return String(value).includes(has);
   if (isNew) return report.keys.rows.every(({ key }) => key !== value);
   if (all) return value === of;
   // A value that is displayed as the limit is not below it.
   return typeof value === 'number' && below !== undefined && Math.round(value * 1000) / 1000 < below;
 }
 
-/** Whether all is reached with no more changes than are allowed. @param {Challenge} puzzle @param {Report} report @param {string} link @param {string} start */
-export const isSolved = (puzzle, report, link, start) =>
-  changes(puzzle, link, start).length <= (puzzle.most ?? Infinity) && puzzle.goals.every((goal) => isMet(goal, report, link, start, puzzle.settings));
+/** Whether all is reached with no more changes than are allowed. @param {Challenge} puzzle @param {Report} report @param {string} link @param {string} start @param {Work} [work] */
+export const isSolved = (puzzle, report, link, start, work) =>
+  changes(puzzle, link, start).length <= (puzzle.most ?? Infinity) && puzzle.goals.every((goal) => isMet(goal, report, link, start, puzzle.settings, work));
 
 /**
  * The best solution with a single change, tried out by the engine; nothing where there is none. Where the first goal is a limit the lowest is best,
@@ -85,7 +87,7 @@ export function best(puzzle, start, work) {
     for (const value of valuesOf(setting)) {
       const link = changed(start, setting, value);
       const report = work(link);
-      if (!isSolved(puzzle, report, link, start)) continue;
+      if (!isSolved(puzzle, report, link, start, work)) continue;
       const reached = isLimit ? Number(figure(report, puzzle.goals[0].figure ?? '').value) : null;
       if (!found || (reached !== null && reached < (found.figure ?? Infinity))) found = { setting, value, link, figure: reached };
       if (!isLimit) return found;

@@ -4,6 +4,7 @@ import { choices } from '../ui/choices.js';
 import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { button } from './button.js';
+import { followedRecords } from './followed.js';
 import { explanation, marked } from './prose.js';
 import { nextOnPath } from './states.js';
 
@@ -45,16 +46,19 @@ export const outcome = ({ current, words }) =>
     : [sign('random'), el('p', {}, words.text('figure.guess'))];
 
 /** The task and what its solution teaches take the same room. @param {import('./task.js').Attempt} attempt @param {Now} now @returns {import('./stage.js').Parts} */
-function task({ task: { lead = '', question, settings, labels, nameOf }, values, isSolved, solved }, now) {
-  const { words } = now;
-  const ask = [el('p', { class: 'lead' }, ...marked(lead)), el('h2', { tabindex: -1 }, question)];
-  const lesson = el('p', { tabindex: -1 }, el('b', {}, words.text('lesson.puzzle.solved')), ' ', ...marked(solved));
+function task(attempt, now) {
+  const [{ words }, { values, isSolved, solved, tally }] = [now, attempt];
+  const { lead = '', question, settings, labels, nameOf } = attempt.task;
+  const ask = [el('p', { class: 'lead' }, ...marked(tally || lead)), el('h2', { tabindex: -1 }, question)];
+  const taught = marked(` ${tally} ${solved}`.replace(/^ +/, ' '));
+  const lesson = el('p', { tabindex: -1 }, el('b', {}, words.text('lesson.puzzle.solved')), ...taught);
   return {
     prompt: [
       el('div', { class: 'ask task' }, ...ask),
       el('div', { class: 'found solution', role: 'status', 'data-solved': isSolved, 'data-answer': isSolved }, lesson),
     ],
     outcome: outcome(now),
+    followed: followedRecords(attempt, words),
     controls: [],
     settings: settings.map((setting, index) => ({
       setting,
@@ -131,11 +135,11 @@ function found({ rule, question, assumed, records, states, current, words }) {
   );
 }
 
-/** The correct choice is marked only under the chart that shows it. @param {Now} now */
+/** The guess and the correct choice are marked only under the charts that show them. @param {Now} now */
 function answerChoices({ words, guess, current, choices: options }) {
   const all = options.map(({ text, isCorrect }, index) => ({
     text,
-    isChosen: index + 1 === guess,
+    isChosen: index + 1 === guess && (!current || current.isAnswer || current.isGuess),
     isCorrect: isCorrect && Boolean(current?.isAnswer),
   }));
   const label = words.text('lesson.guesses');

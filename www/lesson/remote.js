@@ -31,7 +31,8 @@ export class Remote {
     const [target] = event.composedPath();
     const kind = target instanceof Element ? target.localName : '';
     // Leaving a field gives the other keys back to the lesson.
-    if (target instanceof HTMLInputElement && event.key === 'Escape' && !isComposing(event))
+    const leavesField = event.key === 'Escape' || (event.key === 'Enter' && this.#lesson.place.presents);
+    if (target instanceof HTMLInputElement && leavesField && !isComposing(event))
       return /** @type {HTMLElement | null} */ (this.#lesson.element.querySelector('.outcome h2'))?.focus();
     // A control that has the focus keeps what it is used with.
     if (TYPED.includes(kind) && !OF_REMOTES.includes(event.key)) return;

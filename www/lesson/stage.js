@@ -11,6 +11,7 @@ import { Settings } from './settings.js';
  * @property {Node[]} prompt
  * @property {Node[]} outcome
  * @property {boolean} [isHeld] whether the outcome is a guess that fills the card
+ * @property {Node[]} [followed] a few records, below the chart
  * @property {Node[]} controls
  * @property {import('./settings.js').Control[]} [settings]
  * @property {Node[]} navigation
@@ -36,10 +37,11 @@ export class Stage {
   #cycle = new Cycle();
   #prompt = el('div', { class: 'prompt' });
   #drawn = el('div', { class: 'drawn' }, this.#cycle.element);
+  #followed = el('div', { class: 'followed' });
   #outcome = el('div', { class: 'outcome', role: 'status' });
   #controls = el('div');
   #navigation = el('div', { class: 'ways' });
-  #card = el('div', { class: 'stage-card' }, this.#drawn, this.#outcome);
+  #card = el('div', { class: 'stage-card' }, this.#drawn, this.#followed, this.#outcome);
   element = el(
     'section',
     { class: 'slide' },
@@ -59,9 +61,10 @@ export class Stage {
   }
 
   /** @param {Parts} parts */
-  update({ prompt, outcome, isHeld = false, controls, navigation }) {
+  update({ prompt, outcome, isHeld = false, followed = [], controls, navigation }) {
     this.#card.toggleAttribute('data-held', isHeld);
     patch(this.#prompt, prompt);
+    patch(this.#followed, followed);
     this.showOutcome(outcome);
     patch(this.#controls, controls);
     patch(this.#navigation, navigation);

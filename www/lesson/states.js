@@ -4,9 +4,10 @@ import { linkField, valueOf } from '../base/fields.js';
 import { changedFields, settingsText } from '../base/settings.js';
 import { cycleLength, cycleSummary } from '../ui/cycle.js';
 import { figure, filled, guessesFor, isRight, told } from './asked.js';
+import { ownTask } from './own-task.js';
 import { TASK_PAGES, guessIn, placeIn, scenariosOf } from './place.js';
 import { sent } from './queues.js';
-import { attemptAt, ownTask } from './task.js';
+import { attemptAt } from './task.js';
 import { completed, unsetText } from './unset.js';
 import { overallPath, valueAt } from './values.js';
 
@@ -80,7 +81,8 @@ export function evaluateStep(step, link, engine) {
   const queues = step.sends && reports[0].settings.a.partitions <= MAX_QUEUES && sent(links[0], place.values, engine);
   const records = queues && queues.newest !== null ? queues : null;
   if (records) answer.headline = [records.sentence];
-  const task = step.task ?? ownTask(step, { links, reports }, engine);
+  const written = step.task ?? ownTask(step, { links, reports }, engine);
+  const [task, obstacle] = typeof written === 'string' ? [null, written] : [written, null];
   const attempt = task && TASK_PAGES.some((page) => page === place.page) ? attemptAt(task, place, engine) : null;
   const unchanged = { ...answer, change: -1, scenario: scenarios[0], isAnswer: false, cycle: null };
   const attempted = { ...unchanged, ...(attempt && attemptOutcome(step, attempt, reports[0], engine)) };
@@ -112,6 +114,8 @@ export function evaluateStep(step, link, engine) {
     concealed: chartLink(step, links[step.bet]),
     current,
     task,
+    /** Why a lesson file's task is shown as a plain fix. */
+    obstacle,
     attempt,
     records: current === answer ? records : null,
     intro: guess === null ? intros.find(({ page }) => page === place.page || place.page === 'start') : undefined,
@@ -263,16 +267,16 @@ function outcomeOf(step, change, { link, reports, choices }, { words, describe }
 }
 
 /** The chart and sentence of a move. Its goal gives the sign. @param {Step} step @param {import('./task.js').Attempt} attempt @param {Report} start @param {Engine} engine */
-function attemptOutcome(step, { task, link, report, sentence, isSolved }, start, engine) {
+function attemptOutcome(step, { task, link, report, sentence, isMet }, start, engine) {
   const { headline, sign } = sentence
     ? { headline: [sentence], sign: 'on' }
     : outcomeOf({ ...step, answer: '', bet: 0 }, 1, { link, reports: [start, report], choices: [] }, engine);
-  // The fix of a lesson file may leave a problem, which the sentence then states.
+  // A fix without a goal may leave a problem, which the sentence then states.
   const solvedSign = ['off', 'hot'].includes(sign) ? sign : 'on';
   return {
     link: chartLink({ ...step, shows: task.shows ?? step.shows }, link),
     headline,
-    sign: isSolved ? solvedSign : 'hot',
+    sign: isMet ? solvedSign : 'hot',
   };
 }
 

@@ -6,10 +6,11 @@ import { fromFragment } from '../base/link.js';
 import { changedFields, settingOf, settingsText } from '../base/settings.js';
 import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
-import { flaws, stepOf, textIn } from './course.js';
+import { flaws, stepOf, taskIn, textIn } from './course.js';
 import { FormField, action } from './form-field.js';
 import { evaluateStep } from './states.js';
-import { placeholder, unsetText } from './unset.js';
+import { TaskEditor } from './task-editor.js';
+import { assumedClients, placeholder, unsetText } from './unset.js';
 import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -17,7 +18,7 @@ import { VALUES, questionOf, valueAt, valuesOf } from './values.js';
  * A step as a lesson file has it. Fields without a control are kept as they are.
  * @typedef {{link: string, question?: string, lead?: string, figure?: string, guesses?: string[], changes?: string[], notes?: string[], texts?: string[], bet?: number, proof?: number, why?: Explanation, fix?: Explanation, take?: string}} Draft
  */
-/** @typedef {string | {text?: string, change?: number, task?: string}} Explanation */
+/** @typedef {string | {text?: string, change?: number} & import('./task-editor.js').TaskFields} Explanation */
 /** @typedef {import('./states.js').Engine & {theme: string}} Tools */
 
 /** The fields that are typed. A list has one item per line. */
@@ -39,11 +40,10 @@ export class StepEditor {
   #value = new FormField(el('select'), (path) => this.#chooseValue(path));
   #proof = new FormField(el('select'), (change) => this.#chooseProof(Number(change)));
   #fixChart = new FormField(el('select'), (change) => this.#chooseFixChart(Number(change)));
-  #task = new FormField(el('textarea'), (text, isFinal) => {
-    this.#setFix({ task: text.trim() || undefined });
+  #task = new TaskEditor((fields, isFinal) => {
+    this.#setFix(fields);
     this.#onEdit(isFinal);
   });
-  #taskNote = el('p', { class: 'explanation', role: 'status' });
   #fields;
   #legend = el('legend');
   #answer = el('p', { class: 'explanation' });
@@ -96,8 +96,7 @@ export class StepEditor {
       fields.why.element,
       fields.fix.element,
       this.#fixChart.element,
-      this.#task.element,
-      this.#taskNote,
+      ...this.#task.elements,
       advanced,
       el('div', { class: 'ways' }, ...moves, this.#remove),
     );
@@ -125,7 +124,7 @@ export class StepEditor {
     this.#step.changes = changes;
   }
 
-  /** @param {{change?: number, task?: string}} fields */
+  /** @param {{change?: number} & import('./task-editor.js').TaskFields} fields */
   #setFix(fields) {
     const { fix } = this.#step;
     this.#step.fix = { ...(typeof fix === 'object' && fix), text: textIn(fix), ...fields };
@@ -202,7 +201,9 @@ export class StepEditor {
   #work() {
     const isReadable = flaws({ steps: [this.#step] }).every(({ code }) => code === 'no-question');
     const step = stepOf(isReadable ? this.#step : { link: this.#step.link });
-    return { step, ...evaluateStep(step, 'v1:', this.#tools()) };
+    const evaluated = evaluateStep(step, 'v1:', this.#tools());
+    const unset = [...new Set([...evaluated.unset, ...assumedClients(step, evaluated.reports[0])])];
+    return { step, ...evaluated, unset };
   }
 
   #acceptUnset() {
@@ -288,12 +289,8 @@ export class StepEditor {
     setText(this.#accept, say('accept'));
     setText(this.#answer, issue || !answer ? '' : say('answer', { value: answer }));
     this.#showProof(evaluated);
-    const { fix } = evaluated.step;
-    this.#task.update(say('task'), fix?.task ?? '', '');
-    this.#task.element.hidden = !fix;
-    const leavesProblem = fix && evaluated.reports[fix.change]?.answer.tone === 'off';
-    const taskNote = !evaluated.task ? say('noTask') : leavesProblem ? say('stillFails') : '';
-    setText(this.#taskNote, fix?.task ? taskNote : '');
+    const { goal, limit } = typeof step.fix === 'object' && step.fix ? step.fix : {};
+    this.#task.update(evaluated, { ...(typeof goal === 'string' && { goal, limit }), ...taskIn(step.fix) }, words);
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
     const lacksCorrect = !issue && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);

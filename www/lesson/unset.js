@@ -29,6 +29,12 @@ const DEPENDENCIES = [
 /** @param {Step} step @param {string} field */
 const dependsOn = ({ figure }, field) => DEPENDENCIES.find(([path]) => path.test(figure))?.[1].test(field) ?? true;
 
+/** The engine asks for a client only once it decides the answer, which a later change may bring about. @param {Step} step @param {Report} report */
+export const assumedClients = (step, report) =>
+  ['a.client', 'b.client']
+    .slice(0, report.settings.topics)
+    .filter((field) => isUnset(report, field) && dependsOn(step, field));
+
 /** @param {Step} step @param {Report} report */
 const unsetIn = ({ figure }, report) => [
   ...report.missing,
