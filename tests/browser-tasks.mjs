@@ -78,6 +78,7 @@ async function menus(user) {
   await click('.topic-a-menu select[data-field="a.client"]');
   await checkControls('.picker');
   await click('.picker header button');
+  await press('Escape');
   for (const link of [
     'panel=consumers',
     'panel=lag',

@@ -9,6 +9,7 @@ import { DUMPS } from './dumps.mjs';
 import { filterTimes } from './filter.mjs';
 import { inspectTimes } from './inspect.mjs';
 import { memoryNow, partitionTimes, slotTimes } from './node.mjs';
+import { room } from './room.mjs';
 
 const { dependencies } = JSON.parse(await readFile(new URL('package.json', import.meta.url), 'utf8'));
 const named = (name) => `${name} ${dependencies[name]}`;
@@ -38,6 +39,7 @@ const filter = filterTimes(7);
 
 console.log('The CLI ...');
 const cli = await cliTimes(5);
+const live = await room();
 
 const described = [];
 const page = await browser();
@@ -173,6 +175,10 @@ ${table(['page', 'first paint', 'takes input', 'interactive', 'longest task'], l
 The first click on Load takes ${number(paints.site.press)} ms. The essay's cumulative layout shift is ${paints.essay.shift.toFixed(3)}.
 
 In a post whose figures [load on use](embed.md#lazy-loading-and-layout-shift), the phone draws a key ${number(paints.post.key)} ms after the first touch of its field, and loads the bare page in ${number(paints.post.bare)} ms (medians of 7, by \`tests/bench/post.mjs\`). The goal is 3 times the bare page.
+
+## The live room
+
+Simulated phones, 200 in one process on loopback, download the engine, wait for a slide and vote, 21 times (\`tests/bench/room.mjs\`). The last phone has a new slide after ${number(live.median)} ms, and at worst ${number(live.longest)} ms; the goal is 300. The server's peak is ${number(live.bytes / 1e6)} MB; the goal is 150.
 
 ## Charts
 

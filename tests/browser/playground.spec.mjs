@@ -23,8 +23,8 @@ const PLAYGROUND = '<co-partition controls="playground"></co-partition>';
 const linkOf = (figure) => figure.evaluate((element) => element.link);
 
 async function type(figure, key) {
-  await figure.getByPlaceholder('Type a key').fill(key);
-  await figure.getByPlaceholder('Type a key').press('Enter');
+  await figure.locator('.frame .add').fill(key);
+  await figure.locator('.frame .add').press('Enter');
 }
 
 /** Three actions. */
@@ -63,7 +63,7 @@ test('five actions take a playground to another origin, where it does the main j
       await expect(figure).toHaveCSS('height', '780px');
       expect(await figure.locator('.view').evaluate((view) => view.scrollHeight - view.clientHeight)).toBe(0);
     };
-    await figure.getByPlaceholder('Type a key').focus();
+    await figure.getByRole('textbox', { name: 'Type a key' }).focus();
     await says('1 of 10');
     for (const [key, places] of [
       ['user-40', /user-40\D+3\D+7/],
@@ -73,7 +73,7 @@ test('five actions take a playground to another origin, where it does the main j
       await type(figure, key);
       await says(places);
     }
-    await paste(page, 'maple\n42\n', figure.locator('.add'));
+    await paste(page, 'maple\n42\n', figure.locator('.frame .add'));
     await says(/42\D+4/, '3 of 15');
     for (let step = 0; step < 2; step++) await figure.locator('[data-topic="b"] .step').first().click();
     await says(/all 15/i);

@@ -19,6 +19,7 @@ const WWW = {
   figure: ['base', 'ui', 'panels', 'records', 'plan', 'share'],
   keys: ['pkg', 'base', 'ui', 'panels', 'share', 'figure'],
   lesson: ['base', 'ui', 'share', 'figure'],
+  room: ['base', 'ui', 'figure', 'lesson'],
   app: ['base', 'ui', 'state', 'panels', 'records', 'figure', 'keys'],
   early: ['base', 'ui', 'keys'],
   element: ['base', 'ui', 'state', 'early', 'figure', 'keys', 'lesson', 'app'],
@@ -39,8 +40,8 @@ const WWW = {
     'co-partition-define',
   ],
 };
-/** The Share menu has *Add to a lesson*. */
-const WWW_EXCEPTIONS = ['share/box.js imports lesson'];
+/** A lesson loads its room on demand, and the Share menu has *Add to a lesson*. */
+const WWW_EXCEPTIONS = ['lesson/lesson.js imports room', 'share/box.js imports lesson'];
 
 /** Modules that import no other, or only each other. */
 const HELPERS = ['cache', 'calendar', 'choice', 'order', 'panic_hook', 'rng', 'scan', 'secret', 'text', 'tone'];

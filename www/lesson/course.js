@@ -34,6 +34,7 @@ import { panelsOf } from './values.js';
  * @property {boolean} [revised] whether its options differ from those of released links
  * @property {number[]} [retired] the changes that only released links lead to
  * @property {import('./task.js').Task} [task] that of a built-in step
+ * @property {number} [room] the change whose scenario a live room shows with its own keys
  * @property {string} [sends] a second key that the student can send to the queues, which replace the answer's chart
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
@@ -43,7 +44,7 @@ import { panelsOf } from './values.js';
  * @property {string} title
  * @property {Step[]} steps
  * @property {string} [text] the JSON of one that is not built in
- * @property {{steps: string, title: string}[]} [schedules] the shorter versions that its menu offers
+ * @property {{steps: string, title: string, minutes?: number}[]} [schedules] the shorter versions that its menu offers
  * @property {string} [subject] its title without a duration, for any other selection of steps
  */
 /** @typedef {{where: string, code: string, given: string}} Wrong what cannot be in a lesson; words begin with `lesson.bad.` */
@@ -95,13 +96,13 @@ export function coursesOf(all, said) {
     const [why, fix] = ['why', 'fix'].map((part) => ({ text: says[part], change: does[part] }));
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
     const task = does.task && { ...does.task, ...says.task, goals: conditionsOf(does.task.goals), nameOf: (/** @type {string} */ value) => says.task.options?.[value] ?? value, solved: () => says.task.solved };
-    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, task, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
+    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, task, room: does.room, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
     const { goals: says, unmet, why, hint, rejections, settings, ...texts } = said.puzzles[name];
     return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, goals: conditionsOf(does.goals), says, unmet, why, hint, rejections, names: settings ?? said.puzzles.settings } };
   });
-  const schedulesOf = (/** @type {string} */ name) => Object.entries(all.schedules[name] ?? {}).map(([minutes, steps]) => ({ steps, title: said.schedule.replace('{subject}', said.subjects[name]).replace('{n}', minutes) }));
+  const schedulesOf = (/** @type {string} */ name) => Object.entries(all.schedules[name] ?? {}).map(([minutes, steps]) => ({ steps, minutes: Number(minutes), title: said.schedule.replace('{subject}', said.subjects[name]).replace('{n}', minutes) }));
   return new Map([
     ...Object.entries(all.lessons).map(([name, steps]) => /** @type {[string, Course]} */ ([name, { name, title: said.lessons[name], subject: said.subjects[name], schedules: schedulesOf(name), steps: steps.map((/** @type {string} */ id, /** @type {number} */ at) => step(id, at === 0 ? all.openings[name] : undefined)) }])),
     [PUZZLES, { name: PUZZLES, title: said.puzzles.title, steps: puzzles }],

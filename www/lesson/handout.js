@@ -54,6 +54,9 @@ export class Handout {
     const hasBegun = page !== 'start' && step <= course.steps.length;
     const slide = { words, step: hasBegun ? positionOf(course, step) : 0, title: course.title || words.text('lesson.choose') };
     if (!this.#address) return joinSlide({ ...slide, text: 'lesson.join.local' });
+    // A phone that joins a live room opens whatever the slide shows.
+    const join = this.#lesson.roomPart?.isLive && new URL('join', this.#address).href;
+    if (join) return joinSlide({ ...slide, step: 0, text: 'lesson.join.live', address: join, code: codeOf(this.#session.engine, join, words.text('lesson.join.code')) ?? undefined });
     // The site names the lesson to which its /join redirects.
     const short = metaContent('join') === course.name && !steps && new URL('join', this.#address).href;
     const code = hasBegun ? this.code(step, true, scenario) : codeOf(this.#session.engine, short || this.#addressOf({ ...START, inRoom: true }), words.text('lesson.join.code'));

@@ -16,7 +16,7 @@ import { setSlideScale } from '../base/pixel-ratio.js';
 import { adopt, el, patch, setAttribute } from '../ui/dom.js';
 import { Attempts } from './attempts.js';
 import { header, presenterBar } from './bars.js';
-import { publicAddress } from './code.js';
+import { metaContent, publicAddress } from './code.js';
 import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
 import { replaceDraft } from './draft.js';
 import { Guesses, SHOWN, SOLVED, taskOf } from './guesses.js';
@@ -48,6 +48,16 @@ import { keepsTries } from './task.js';
  * @property {() => void} startOver leaves the lesson for the page's empty key input
  * @property {(link: string | null, field?: string) => void} navigate goes to a place in the lesson, or closes it; `field` is for `cp-change`
  */
+/**
+ * @typedef {object} RoomPart The slide or a phone in a live room.
+ * @property {boolean} isLive
+ * @property {import('./states.js').MoreStates} moreStates
+ * @property {(shown: Evaluated, engine: import('./states.js').Engine, render: (shown: Evaluated) => import('./stage.js').Parts) => import('./stage.js').Parts} adapt renders a question's page with what the room adds
+ * @property {() => void} rendered
+ * @property {(option: number) => boolean} [takesGuess] whether it has taken a guess as a vote
+ * @property {(key: string) => boolean} [takesKey] whether it has taken a key as the attendee's name
+ */
+/** @typedef {import('./states.js').Evaluated} Evaluated */
 
 /** What is shown to a room is laid out for this many pixels, and enlarged. */
 const ROOM = { width: 960, height: 540 };
@@ -79,6 +89,10 @@ export class Lesson {
   #turn = 0;
   /** Whether the next render follows a move to another question or to its answer, and so takes the focus. */
   #movesFocus = false;
+  /** @type {Promise<import('../room/room.js').Room | null> | null} */
+  #room = null;
+  /** @type {RoomPart | null} */
+  roomPart = null;
   /** A task's values, if the last move lowered a number. @type {string | null} */
   #lowered = null;
 
@@ -109,6 +123,8 @@ export class Lesson {
       this.#session.release();
     });
     addEventListener('beforeprint', () => this.#handout.print(), { signal });
+    if (metaContent('room') && capabilitiesOf(context.host).document)
+      this.#room = import('../room/room.js').then(({ Room }) => new Room(this, signal), () => null);
   }
 
   get place() {
@@ -123,6 +139,17 @@ export class Lesson {
   /** The step that is shown; none before the first and after the last. */
   get step() {
     return this.#course?.steps[this.#place.step - 1] ?? null;
+  }
+
+  /** That step, evaluated at the current place. */
+  get shown() {
+    return this.#shown;
+  }
+
+  /** Whether the open task or puzzle is solved, and no solution was shown before. */
+  get isSolvedAlone() {
+    const { step } = this.#place;
+    return this.step?.puzzle ? this.#guesses.get(step) === SOLVED : Boolean(this.#attempt?.isSolved) && this.#guesses.get(taskOf(step)) === SOLVED;
   }
 
   /** Resolves once its figure is at rest. */
@@ -159,7 +186,7 @@ export class Lesson {
     place.lesson ||= host.getAttribute('lesson') ?? '';
     const root = /** @type {ShadowRoot} */ (host.shadowRoot);
     const { language } = store;
-    const [all, offered] = await Promise.all([courses(language), choices(), loadWords(language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
+    const [all, offered, room] = await Promise.all([courses(language), choices(), this.#room, loadWords(language), this.#session.start(), style(root), style(root, 'lesson/lesson.css')]);
     adopt(root, CHOICES_STYLE, CYCLE_STYLE);
     const [course, wrong] = place.lesson === NEW ? [{ name: NEW, title: '', steps: [], route: [] }, null]
       : await courseOf(place, language).then((course) => [selected(course, place.steps), null]).catch((error) => [null, error]);
@@ -176,7 +203,8 @@ export class Lesson {
     this.#place = place;
     this.#course = course;
     this.#shown = null;
-    const engine = (this.engine = { words, choices: offered, offers: this.#session.speech.offers, evaluate: (link) => this.evaluate(link), describe: (link) => this.#describe(link) });
+    this.roomPart = room?.partAt(place, root) ?? null;
+    const engine = (this.engine = { words, moreStates: this.roomPart?.moreStates, choices: offered, offers: this.#session.speech.offers, evaluate: (link) => this.evaluate(link), describe: (link) => this.#describe(link) });
     const theme = ['light', 'dark'].find((id) => id === valueOf(asked, 'theme')) ?? 'auto';
     for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents, 'data-numbered': place.presents || place.inRoom }))
       setAttribute(this.element, name, value);
@@ -184,6 +212,7 @@ export class Lesson {
     try {
       if (wrong) throw wrong;
       this.#open({ ...engine, place, course }, asked, theme, [...all.values()], editor?.Composer);
+      this.roomPart?.rendered();
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
@@ -201,7 +230,7 @@ export class Lesson {
     else if (step) this.#teach(now, step, asked, theme);
     else this.#showPage(recap(words, course.route.map((number) => this.#outcome(number, now)), { isPage: this.#isWhole, isPersonal: !place.presents }));
     if (this.#showsJoin) this.#showPage(this.#handout.joinSlide(now, this.#shown?.start));
-    const code = place.presents && step && !this.#showsJoin ? this.#handout.code(place.step, true, this.#shown?.start) : null;
+    const code = place.presents && step && !this.#showsJoin && !this.roomPart ? this.#handout.code(place.step, true, this.#shown?.start) : null;
     const choices = !this.#takesGuess ? 0 : this.#shown?.choices.length ?? 0;
     patch(this.foot, place.presents ? [presenterBar(now, choices), code ?? ''] : []);
     for (const menu of this.foot.querySelectorAll('select')) menu.value = String(place.step);
@@ -224,9 +253,10 @@ export class Lesson {
     if (attempt?.isSolved && !this.#guesses.get(taskOf(place.step))) this.#guesses.set(taskOf(place.step), place.page === 'task' ? SOLVED : SHOWN);
     if (current && attempt?.task.lowered && place.values === this.#lowered) current.headline = [...current.headline, ` ${attempt.task.lowered}`];
     const begun = step.puzzle && this.evaluate(step.link);
+    const render = (/** @type {Evaluated} */ adapted) => question({ ...adapted, ...position, words, sends: step.sends });
     const parts = begun
       ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun, marks: this.#describe(shown.answer.link).marks })
-      : question({ ...shown, ...position, words, sends: step.sends });
+      : this.roomPart?.adapt(shown, now, render) ?? render(shown);
     const link = current?.link ?? shown.concealed;
     // All states share the scale of the tallest bar.
     const scale = Math.max(...[...reports.filter(({ settings }) => settings.panel === 'load'), begun ?? reports[0]].flatMap(({ load }) => [load.a.overall.busiestShare ?? 0, load.b.overall.busiestShare ?? 0]));
@@ -324,6 +354,15 @@ export class Lesson {
     this.#change({ ...place, change: current?.change ?? 0 }, entered ?? current?.scenario ?? start);
   }
 
+  /** Goes to the presenter's page. The student's own values in its task stay. @param {Partial<Place>} to @param {string} scenario */
+  follow(to, scenario) {
+    const place = { ...this.#place, ...to };
+    const isSameLesson = place.lesson + place.own === this.#allGuesses.lesson;
+    const values = isSameLesson && place.page === 'task' ? this.#guesses.values.get(place.step) ?? '' : '';
+    this.#movesFocus = true;
+    this.#change({ ...place, values }, scenario);
+  }
+
   /** Another setting of a puzzle. Changes in quick succession make one history entry. @param {string} scenario */
   try(scenario) {
     this.#guesses.entered.set(this.#place.step, scenario);
@@ -394,7 +433,7 @@ export class Lesson {
 
   /** @param {number} at from 1 */
   guess(at) {
-    if (this.step && this.#takesGuess && this.#shown?.choices[at - 1]) this.go({ ...guessed(this.step, at), page: this.#place.inRoom ? 'held' : '' });
+    if (this.step && this.#takesGuess && this.#shown?.choices[at - 1] && !this.roomPart?.takesGuess?.(at)) this.go({ ...guessed(this.step, at), page: this.#place.inRoom ? 'held' : '' });
   }
 
   /** Whether the screen is blank, so that the room looks at who speaks. */
@@ -426,7 +465,7 @@ export class Lesson {
     /** @type {Record<string, () => void>} */
     const acts = {
       guess: () => this.guess(Number(pressed?.dataset.guess)),
-      change: () => this.go({ change: Number(pressed?.dataset.change), page: '' }, false),
+      change: () => this.go({ change: Number(pressed?.dataset.change), page: pressed?.dataset.page ?? '' }, false),
       main: () => this.next(),
       next: () => this.next(),
       back: () => this.back(),
@@ -453,6 +492,7 @@ export class Lesson {
   /** Changes a setting of a puzzle or a task, or sends a record. @param {number} index @param {string} value */
   #set(index, value) {
     if (this.step?.puzzle) return this.#attempts.set(index, value);
+    if (this.roomPart?.takesKey?.(value)) return;
     const [attempt, earlier] = [this.#attempt, this.#place.values.split('\n').filter(Boolean)];
     const values = attempt && !keepsTries(attempt.task) ? attempt.values.map((old, at) => (at === index ? value : old)) : [...earlier, value].slice(-MAX_SENT);
     this.#lowered = Number(value) < Number(attempt?.values[index]) ? values.join('\n') : null;

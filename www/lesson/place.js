@@ -110,5 +110,5 @@ export function scenariosOf({ link: own, changes, panels, puzzle }, link, change
 /** The student's guess. An old link's is of options that a revised step no longer has, and counts as skipped. @param {import('./course.js').Step} step @param {Place} place */
 export const guessIn = ({ revised }, { guess, choice }) => (revised ? choice ?? (guess && 0) : guess);
 
-/** The fields of a place that say a guess. @param {import('./course.js').Step} step @param {number} guess */
+/** The fields of a place that say a guess. @param {{revised?: boolean}} step @param {number} guess */
 export const guessed = ({ revised }, guess) => ({ ...ASKING, ...(revised && guess > 0 ? { choice: guess } : { guess }) });

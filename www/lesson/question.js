@@ -19,7 +19,7 @@ export function question(now) {
   if (intro) return introduction(intro, now);
   if (now.isHeld) return heldGuess(now);
   if (now.attempt) return task(now.attempt, now);
-  const told = current?.page && el('p', { class: 'told', tabindex: -1 }, ...explanation(current, words));
+  const told = current?.text && el('p', { class: 'told', tabindex: -1 }, ...explanation(current, words));
   // The lead describes the question's scenario, which another tab has changed.
   const isOutdated = current !== null && !current.isAnswer && !current.isGuess;
   const ask = [
@@ -119,9 +119,13 @@ function heldGuess({ question, guess, choices: options, words }) {
 
 /** The rule and the states to try, which appear with the answer. In one column they replace the question. @param {Now} now */
 function found({ rule, question, assumed, records, states, current, words }) {
-  const listed = states.filter(({ page, isGuess }) => !page && !isGuess);
-  const segments = listed.map(({ change, label }) =>
-    button('change', { 'data-change': change, 'aria-pressed': String(change === current?.change) }, label),
+  const listed = states.filter(({ page, isGuess }) => (!page || page === 'room') && !isGuess);
+  const segments = listed.map(({ change, page, label }) =>
+    button(
+      'change',
+      { 'data-change': change, 'data-page': page || null, 'aria-pressed': String(change === current?.change) },
+      label,
+    ),
   );
   const group = { class: 'states', role: 'group', 'aria-label': words.text('lesson.change') };
   return el(
@@ -129,7 +133,7 @@ function found({ rule, question, assumed, records, states, current, words }) {
     { class: 'found', 'data-answer': current !== null && !current.isGuess },
     el('p', { class: 'take', 'data-repeats': !rule }, rule || question),
     el('p', { class: 'assumes' }, assumed),
-    el('p', { class: 'lead' }, records ? words.text('lesson.send.lead') : ''),
+    el('p', { class: 'lead' }, records?.lead ?? ''),
     el('div', { ...group, hidden: segments.length < 2 }, ...segments),
     el('p', { class: 'explanation' }, ...nodes(current?.why ?? [])),
   );
@@ -165,6 +169,8 @@ function navigation(now) {
   const within =
     next &&
     {
+      room: 'lesson.advance',
+      'room-solved': 'lesson.advance',
       '': next.isAnswer ? 'lesson.show' : 'lesson.advance',
       why: 'lesson.toWhy',
       task: 'lesson.toTask',

@@ -5,6 +5,7 @@ import { el, setText } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
 /** @typedef {ReturnType<typeof sent>} Sent */
+/** A record of a live room may hide its key, and names its sender on the slide. @typedef {{key: string | null, device?: string}} Queued */
 
 /** So many records of the step's own key have been sent already. */
 const AT_FIRST = 3;
@@ -26,11 +27,13 @@ export function sent(link, values, { evaluate, words }) {
   const [n, partition] = [keys.filter((other) => other === key).length, partitions.get(key) ?? null];
   return {
     own,
+    /** @type {Queued[][]} */
     queues: Array.from({ length: settings.a.partitions }, (_, number) =>
-      keys.filter((one) => partitions.get(one) === number),
+      keys.filter((one) => partitions.get(one) === number).map((one) => ({ key: one })),
     ),
     /** The partition of the last record; `null` if it has no fixed one. */
     newest: partition,
+    lead: words.text('lesson.send.lead'),
     sentence: words.text('lesson.sent', { n, key, partition: String(partition) }, n),
   };
 }
@@ -52,7 +55,9 @@ export class Queues {
         'li',
         { 'data-newest': number === newest },
         el('b', {}, String(number)),
-        ...keys.map((key) => el('span', { class: 'record' }, keyNode(key))),
+        ...keys.map(({ key, device }) =>
+          el('span', { class: 'record', 'data-device': device ?? null }, key === null ? '●' : keyNode(key)),
+        ),
         el('small'),
       ),
     );

@@ -21,11 +21,16 @@ import { overallPath, valueAt } from './values.js';
  * @property {import('../base/words.js').Words} words
  * @property {import('../base/engine.js').Offers} offers
  * @property {import('../base/engine.js').Choices} choices
+ * @property {MoreStates} [moreStates]
+ */
+/**
+ * A live room's states of a step: one that is a tab, and one that ends the path; or none.
+ * @typedef {(step: Step, evaluated: {links: string[], answer: State, place: import('./place.js').Place}, engine: Engine) => State[]} MoreStates
  */
 /**
  * @typedef {object} State
  * @property {number} change its number in a link; 0 is the student's guess if that is run, and otherwise the step's own scenario. A task has -1.
- * @property {'' | 'why' | 'task' | 'solution' | 'fix'} page
+ * @property {'' | 'why' | 'task' | 'solution' | 'fix' | 'room' | 'room-solved'} page
  * @property {string} text the why or the fix
  * @property {string} scenario
  * @property {string} link the chart's
@@ -89,10 +94,15 @@ export function evaluateStep(step, link, engine) {
   const pages = task
     ? [...explained.filter(({ page }) => page === 'why'), ...TASK_PAGES.map((page) => ({ ...attempted, page }))]
     : explained;
+  const more = engine.moreStates?.(step, { links, answer, place }, engine) ?? [];
   /** @type {State[]} */
-  const path = [...(tried ? [tried.state] : []), answer, ...(pages.length > 0 ? pages : others)];
+  const path = [...(tried ? [tried.state] : []), answer, ...(pages.length > 0 ? pages : others), ...more.slice(1)];
   const paged = [...new Set([...path, ...explained])];
-  const states = [...paged, ...others.filter(({ change }) => paged.every((state) => state.change !== change))];
+  const states = [
+    ...paged,
+    ...others.filter(({ change }) => paged.every((state) => state.change !== change)),
+    ...more.slice(0, 1),
+  ];
   const intros = step.intros.map(({ title, text }, index) => ({
     page: `intro${index > 0 ? index + 1 : ''}`,
     title: fill(title),
@@ -291,6 +301,6 @@ export function atFrame(state, records, { describe }) {
 
 /** Where the main button leads within the step. An optional state continues as the answer does. @param {Evaluated} step @returns {State | undefined} */
 export function nextOnPath({ path, current, answer, attempt }) {
-  if (attempt?.isSolved || current?.page === 'fix') return undefined;
+  if (attempt?.isSolved || current?.page === 'fix') return path.find(({ page }) => page === 'room-solved');
   return path[path.indexOf(current && path.includes(current) ? current : answer) + 1];
 }

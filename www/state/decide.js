@@ -123,9 +123,11 @@ function topicsOf({ scenario, report }, { kind, isScan }) {
 }
 
 /** @param {Situation} situation @param {Input} input @param {Decision['effect']} effect @returns {Decision['reading']} */
-function readingOf(situation, { kind, isAsTyped, counted }, effect) {
-  const { scenario, can, listsCommand } = situation;
+function readingOf(situation, { kind, line = '', isAsTyped, counted }, effect) {
+  const { scenario, report, can, listsCommand } = situation;
   if (!can.keyList || counted) return null;
+  // Patterns give a plain word the same keys, so an author's link stays as released programs expect it.
+  if (can.authorKeys && !report.settings.literalKeys && /^[\p{L}\p{N}]+$/u.test(line)) return null;
   const startsList = effect !== 'add' || !hasKeys(situation);
   if (kind === 'recording' || (startsList ? isAsTyped : listsCommand)) return 'literal';
   return keepsReading(scenario, effect === 'replace') ? null : 'auto';

@@ -34,8 +34,10 @@ async function main() {
     port: Number(port),
   });
   const address = `http://${first.address}:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
-  console.log(`Presenter: ${address}#v1:lesson=${lesson.name}&view=present`);
+  const { token, code } = server.access;
+  console.log(`Presenter: ${address}?presenter=${token}#v1:lesson=${lesson.name}&view=present`);
   console.log(`Room:      ${address}join`);
+  console.log(`Notes:     ${address}notes, with the code ${code}`);
   if (first.adapter) console.log(`Adapter:   ${first.adapter}`);
   const named = others.map(({ address, adapter }) => `${address} (${adapter})`);
   if (others.length > 0) console.log(`If phones cannot reach it, try --host with: ${named.join(', ')}`);
@@ -45,7 +47,7 @@ async function main() {
     );
   if (isLocal(address)) console.log('Only this computer can open these addresses. Omit --host for a room.');
   console.log(
-    'Anyone on the network who can reach this server can read the lesson, with its keys and speaker notes. Ctrl+C stops it.',
+    'Anyone on the network who can reach this server can join the room and read the lesson. Keep the presenter’s address to yourself. Ctrl+C stops it.',
   );
 }
 

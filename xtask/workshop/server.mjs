@@ -1,4 +1,4 @@
-// Serves a copy of the site with one lesson, compressed, and `/join`, which redirects to that lesson.
+// Serves a copy of the site with one lesson, compressed; `/join`, which redirects to that lesson; and the live room.
 
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -11,6 +11,8 @@ import { gzip } from 'node:zlib';
 import sirv from 'sirv';
 
 import { written } from '../../www/lesson/course.js';
+import { Access, tokenIn } from './access.mjs';
+import { roomHandler } from './room-http.mjs';
 
 /** `name` is its name in a link, and `text` the content of its file. @typedef {{name: string, text?: string}} Lesson */
 
@@ -42,7 +44,10 @@ async function prepare(site, folder, { name, text }) {
     index,
     html
       .replace(/<meta name="copartition-join"[^>]*>/, '')
-      .replace(/<meta name="copartition-address"[^>]*>/, `<meta name="copartition-join" content="${name}">`),
+      .replace(
+        /<meta name="copartition-address"[^>]*>/,
+        `<meta name="copartition-join" content="${name}"><meta name="copartition-room" content="live">`,
+      ),
   );
   const files = (await readdir(folder, { recursive: true })).filter((file) => COMPRESSIBLE.test(file));
   const compress = async (/** @type {string} */ file) =>
@@ -52,6 +57,8 @@ async function prepare(site, folder, { name, text }) {
 
 /** @param {{site: string, folder: string, lesson: Lesson, host: string, port: number}} options the copy is in a subfolder of `folder`, one for each port */
 export async function serve({ site, folder, lesson, host, port }) {
+  const access = new Access(await tokenIn(join(folder, 'presenter-token')));
+  const room = roomHandler(access);
   // If another workshop has the port, its copy must stay.
   const server = createServer().listen(port, host);
   await once(server, 'listening');
@@ -60,11 +67,13 @@ export async function serve({ site, folder, lesson, host, port }) {
   server.on('request', async (request, response) => {
     const [path] = (request.url ?? '').split('?');
     if (/^\/join\/?$/i.test(path)) response.writeHead(302, { location: `/#v1:lesson=${lesson.name}&view=room` }).end();
+    else if (/^\/notes\/?$/i.test(path)) response.writeHead(302, { location: '/room/notes.html' }).end();
+    else if (/^\/room\/(state|action|pair)$/.test(path)) room(request, response);
     // The relative addresses in a folder's page need the slash.
     else if (/^\/[\w-]+$/.test(path) && existsSync(join(site, path, 'index.html')))
       response.writeHead(302, { location: `${path}/` }).end();
     else (await ready)(request, response);
   });
   await ready;
-  return server;
+  return Object.assign(server, { access });
 }

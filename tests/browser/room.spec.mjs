@@ -1,0 +1,241 @@
+// A presenter and six phones in a live room, on loopback. Chromium maps a name to it, so that the page is on plain HTTP.
+
+import { writeFileSync } from 'node:fs';
+
+import config from '../../playwright.config.mjs';
+import { readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { axe, test as base, expect, sideways } from './support.mjs';
+
+const { launchOptions } = config.use;
+const SHORT = 'v1:lesson=partitions&lesson.steps=1,3,4,7,12&view=present';
+const NAMES = ['maple', 'Budi,9999', '<img src=x>', 'birch', 'cedar', 'aspen'];
+
+const test = base.extend({
+  room: async ({ browser }, use, info) => {
+    const [contexts, errors] = [[], []];
+    const room = {
+      async start(lesson = 'partitions', port = 0) {
+        const options = { site: process.env.SITE ?? 'www', folder: info.outputPath('site'), host: '127.0.0.1', port };
+        room.server = await serve({ ...options, lesson: await readLesson(lesson) });
+        room.port = room.server.address().port;
+      },
+      stop: () => new Promise((resolve) => room.server.close(resolve).closeAllConnections()),
+      /** A browser of its own. A stopped server makes requests fail, so only exceptions count as errors. */
+      async device(path, viewport = { width: 390, height: 664 }) {
+        const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
+        contexts.push(context.on('weberror', (error) => errors.push(error.error().stack)));
+        const page = await context.newPage();
+        await page.goto(`http://laptop.test:${room.port}${path}`);
+        return page;
+      },
+      slide: (link = SHORT) =>
+        room.device(`/?presenter=${room.server.access.token}#${link}`, { width: 1280, height: 720 }),
+    };
+    await use(room);
+    await Promise.all([...contexts.map((context) => context.close()), room.stop()]);
+    expect(errors).toEqual([]);
+  },
+});
+test.use({
+  launchOptions: {
+    ...launchOptions,
+    args: [...launchOptions.args, '--no-proxy-server', '--host-resolver-rules=MAP laptop.test 127.0.0.1'],
+  },
+});
+
+const count = (slide) => slide.locator('.room-count');
+const votes = (slide) => slide.locator('.room-votes');
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const each = (pages, act) => Promise.all(pages.map(act));
+const shows = (pages, text) => each(pages, (page) => expect(page.locator('.lesson .floor')).toContainText(text));
+
+/** Advances by as many pages. */
+async function next(slide, pages = 1) {
+  for (let page = 0; page < pages; page += 1) {
+    const before = await slide.locator('.floor').innerText();
+    await slide.keyboard.press('PageDown');
+    await expect(slide.locator('.floor')).not.toHaveText(before, { useInnerText: true });
+  }
+}
+
+async function vote(phone, option) {
+  await expect(phone.locator('.outcome')).toContainText(/The slide counts it|change your vote/);
+  await phone.locator(`[data-guess="${option}"]`).click();
+  await expect(phone.locator(`[data-guess="${option}"]`)).toHaveAttribute('aria-pressed', 'true');
+}
+
+async function enter(phone, key) {
+  await phone.locator('.key-field input').fill(key);
+  await phone.keyboard.press('Enter');
+}
+
+const setAsleep = (phone, isAsleep) =>
+  phone.evaluate((value) => {
+    Object.defineProperty(document, 'hidden', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, isAsleep);
+
+/** Neither text is cut off. */
+async function fits(page) {
+  const hidden = await page
+    .locator('.prompt, .outcome')
+    .evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
+  expect([Math.max(...hidden) <= 1, await sideways(page)]).toEqual([true, 0]);
+}
+
+test('a presenter and six phones go through the 20-minute lesson', async ({ room }) => {
+  test.setTimeout(400_000);
+  await room.start();
+  const slide = await room.slide();
+  await expect(count(slide)).toHaveText('0 joined');
+  expect(slide.url()).not.toContain(room.server.access.token);
+  const phones = await each(NAMES.slice(1), () => room.device('/join'));
+  await expect(count(slide)).toHaveText('5 joined');
+  await expect(phones[0].locator('.room-notice')).toContainText('This room gets your guesses');
+  await expect(phones[0].locator('.count')).toHaveText('Step 1 of 5');
+
+  await next(slide, 2);
+  await vote(phones[0], 1);
+  await each(phones, (phone, index) => vote(phone, index < 4 ? 3 : 2));
+  await expect(count(slide)).toHaveText('5 of 5 have voted');
+  await expect(phones[0].getByRole('button', { name: /answer/ })).toHaveCount(0);
+  await next(slide);
+  await expect(votes(slide)).toHaveText(['0', '1', '4 ✓']);
+  await expect(phones[4].locator('[data-guess="2"]')).toContainText('Your guess');
+
+  await enter(phones[0], 'a{b}');
+  await expect(phones[0].locator('.room-notice')).toHaveText('A name cannot have braces.');
+  await enter(phones[0], 'first try');
+  await each(phones, (phone, index) => enter(phone, NAMES[index]));
+  await expect(count(slide)).toContainText('5 of 5 sent a key');
+  await expect(slide.locator('[data-device]')).toHaveText(Array(5).fill('●'));
+  await expect(phones[0].locator('.queues')).not.toContainText('birch');
+  await slide.keyboard.press('n');
+  await shows([slide, phones[0]], NAMES[2]);
+  await expect(slide.locator('.queues img')).toHaveCount(0);
+  expect(phones[0].url()).not.toContain('maple');
+  await each([slide, phones[0]], fits);
+  await axe(slide, 'co-partition');
+
+  // One phone sleeps through steps 3 and 4.
+  const [sleeper, awake] = [phones[4], phones.slice(0, 4)];
+  await setAsleep(sleeper, true);
+  await next(slide, 3);
+  await each(awake.slice(0, 3), (phone) => vote(phone, 1));
+  await expect(count(slide)).toHaveText('3 of 5 have voted');
+  await room.stop();
+  await expect(awake[3].locator('.room-notice')).toContainText('No connection to the room');
+  await room.start('partitions', room.port);
+  await each([slide, awake[0]], (page) => page.reload());
+  await expect(awake[0].locator('[data-guess="1"]')).toHaveAttribute('aria-pressed', 'true');
+  await vote(awake[3], 2);
+  await expect(count(slide)).toHaveText('4 of 5 have voted');
+  await next(slide);
+  await expect(votes(slide)).toHaveText(['3 ✓', '1', '0', '0']);
+  await fits(slide);
+
+  await press(slide, 'This room');
+  const late = await room.device('/join');
+  await shows([slide, awake[1], late], /With 6 vs 8 partitions, \d of 5 match/);
+  await enter(late, NAMES[5]);
+  await shows([slide, late], /\d of 6 match/);
+  await each([slide, late], fits);
+  await axe(late, 'co-partition');
+
+  await next(slide, 2);
+  await enter(awake[0], 'jakarta');
+  await enter(awake[1], 'BBCA');
+  await press(awake[2], 'Show me');
+  await expect(count(slide)).toHaveText('1 of 6 have solved it');
+  await next(slide, 2);
+  await shows([slide, awake[0]], /\d of 6 match/);
+  await expect(awake[1].getByRole('button', { name: 'Back to the presenter' })).toBeVisible();
+  await expect(awake[1].locator('.task')).toContainText('Find another key');
+
+  // The next question brings both back. A guess after the answer is no vote.
+  await next(slide);
+  await each([awake[1], awake[2]], (phone) => vote(phone, 3));
+  await expect(awake[0].locator('.outcome')).toContainText('The slide counts it');
+  await awake[0].keyboard.press('PageDown');
+  await press(awake[0], 'Back to the presenter');
+  await awake[0].locator('[data-guess="3"]').click();
+  await expect(awake[0].locator('.held')).toBeVisible();
+  await expect(count(slide)).toHaveText('2 of 6 have voted');
+  await next(slide, 5);
+  await shows([slide, late], 'With 8 vs 8 partitions, 6 of 6 match.');
+
+  await next(slide, 2);
+  await setAsleep(sleeper, false);
+  await vote(sleeper, 4);
+  await expect(count(slide)).toHaveText('1 of 6 have voted');
+  await next(slide, 11);
+  await shows([slide, sleeper], '6 of 6 have both keys in one slot.');
+  await next(slide);
+  await expect(count(slide)).toHaveText(['80% right', '75% right', '100% right', '100% right', '']);
+  await expect(sleeper.locator('.score')).toContainText('Right guesses: 1 of 2.');
+
+  // A second class starts empty, although the first one's phones are still there.
+  const second = await room.slide('v1:lesson=partitions&lesson.guess=0&view=present');
+  await press(second, 'New room');
+  await expect(count(second)).toContainText('0 of 6 sent a key');
+  await expect(votes(second)).toHaveCount(0);
+  await expect(slide.getByRole('button', { name: 'Resume' })).toBeVisible();
+});
+
+test('the notes view pairs, turns the slide, hides a name and resets a question', async ({ room }) => {
+  await room.start();
+  const [slide, notes, phone] = await Promise.all([room.slide(), room.device('/notes'), room.device('/join')]);
+  await notes.getByLabel('The code in the terminal').fill(room.server.access.code);
+  await notes.keyboard.press('Enter');
+  await expect(notes.getByRole('heading')).toHaveText('Joining');
+  await notes.getByRole('button', { name: 'Next' }).click({ clickCount: 2 });
+  await expect(notes.getByRole('heading')).toHaveText('1. A key and its partition · Question');
+  await expect(notes.locator('main')).toContainText(/of 20 minutes.*4:00.*Next: .* Answer.*Ask: Does the producer/);
+  await vote(phone, 1);
+  await expect(votes(notes)).toHaveText(['1', '0', '0 ✓']);
+  await press(notes, 'Next');
+  await enter(phone, 'rude');
+  await press(notes, 'Hide rude');
+  await press(notes, 'Show the names');
+  await enter(phone, 'ruder');
+  await shows([phone], 'ruder');
+  await expect(count(slide)).toContainText('Hide the names');
+  await expect(slide.locator('[data-device]')).toHaveText('●');
+  await axe(notes);
+  expect(await sideways(notes)).toBe(0);
+  await press(notes, 'Reset the question');
+  await expect(count(slide)).toHaveText('0 of 1 have voted');
+  await vote(phone, 3);
+  await expect(count(slide)).toHaveText('1 of 1 have voted');
+});
+
+test('an own lesson has following, votes and task counts', async ({ room }, info) => {
+  const fix = { text: 'Use 12.', task: 'Match them.', goal: 'match' };
+  const steps = [{ link: 'v1:a=12&b=16', question: 'Ours?', changes: ['b=12'], fix }];
+  writeFileSync(info.outputPath('talk.json'), JSON.stringify({ steps }));
+  await room.start(info.outputPath('talk.json'));
+  const [slide, phone] = await Promise.all([room.slide('v1:lesson=workshop.json&view=present'), room.device('/join')]);
+  await expect(count(slide)).toHaveText('1 joined');
+  await next(slide);
+  await vote(phone, 1);
+  await expect(count(slide)).toHaveText('1 of 1 have voted');
+  await next(slide, 2);
+  await phone.locator('.lesson .settings input').fill('12');
+  await expect(count(slide)).toHaveText('1 of 1 have solved it');
+});
+
+test('on a static host, a lesson requests nothing for a room', async ({ page }) => {
+  const texts = [];
+  page.on('response', (response) =>
+    texts.push(
+      response.text().then(
+        (text) => response.url() + text,
+        () => '',
+      ),
+    ),
+  );
+  await page.goto('/#v1:lesson=partitions&lesson.step=3&view=room');
+  await page.locator('[data-guess="1"]').click();
+  await expect(page.locator('.held')).toBeVisible();
+  expect((await Promise.all(texts)).filter((text) => text.includes('/room/state')).length).toBe(0);
+});

@@ -1,0 +1,59 @@
+// The live room's HTTP side on loopback, and a client for it.
+
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+
+import { Access } from '../xtask/workshop/access.mjs';
+import { roomHandler } from '../xtask/workshop/room-http.mjs';
+
+export const deviceId = (number) => number.toString(16).padStart(32, '0');
+
+/** Each call resolves to the answer's JSON, with its `status`. */
+export function client(origin, headers) {
+  const ask = async (path, options) => {
+    const response = await fetch(`${origin}/room/${path}`, { ...options, headers: { origin, ...headers } });
+    return { status: response.status, ...(await response.json()) };
+  };
+  return {
+    state: (version = '') => ask(`state?version=${version}`),
+    post: (body, path = 'action') => ask(path, { method: 'POST', body: JSON.stringify(body) }),
+  };
+}
+
+/** The slide's action for a step's question, or its answer. */
+export const showing = (step, isRevealed = false) => ({
+  type: 'show',
+  tab: 'tab',
+  page: {
+    place: { lesson: 'partitions', steps: '', own: '', step, page: '', change: 0 },
+    scenario: 'v1:',
+    question: `partitions:${step}`,
+    options: isRevealed ? 0 : 3,
+    isRevealed,
+    isRevised: false,
+    showsKeys: isRevealed,
+  },
+  notes: {
+    lang: 'en',
+    title: '',
+    next: '',
+    lines: ['A secret'],
+    choices: ['a', 'b', 'c'],
+    right: [3],
+    due: 4,
+    minutes: 20,
+  },
+});
+
+/** A room that shows its first question. It closes with the test. */
+export async function openRoom(context) {
+  const access = new Access('token');
+  const server = createServer(roomHandler(access)).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  context.after(() => server.close().closeAllConnections());
+  const origin = `http://127.0.0.1:${server.address().port}`;
+  const slide = client(origin, { authorization: 'Bearer token' });
+  await slide.post({ type: 'open', id: 'room', tab: 'tab' });
+  await slide.post(showing(1));
+  return { access, origin, slide, phone: (number) => client(origin, { 'x-device': deviceId(number) }) };
+}

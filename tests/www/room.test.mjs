@@ -1,0 +1,112 @@
+// What the room's server allows, hides and refuses.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { Refusal, RoomState } from '../../xtask/workshop/room.mjs';
+import { client, deviceId, openRoom, showing } from '../room.mjs';
+
+const vote = (option, round = 0) => ({ type: 'vote', room: 'room', question: 'partitions:1', round, option });
+const key = (name) => ({ type: 'key', room: 'room', name });
+const refusal = ({ status, refused, message }) => (message ? [status, refused] : []);
+
+test('an attendee cannot turn a slide', async (context) => {
+  const { origin, slide, phone } = await openRoom(context);
+  const before = await slide.state();
+  const actions = [showing(2), { type: 'command', name: 'next' }, { type: 'open', id: 'x' }, { type: 'names' }];
+  for (const sender of [phone(1), client(origin, { authorization: 'Bearer guess' })])
+    for (const action of actions) assert.deepEqual(refusal(await sender.post(action)), [403, 'forbidden']);
+  const { room, commands } = await slide.state();
+  assert.deepEqual([room, commands], [before.room, []]);
+});
+
+test('an attendee reads no vote, note or device, and only the names that are shown', async (context) => {
+  const { origin, slide, phone } = await openRoom(context);
+  const { version } = await phone(1).state();
+  for (const action of [vote(2), key('<b>oak')]) await phone(2).post(action);
+  await phone(3).post(key('rude'));
+  const unchanged = await phone(1).state();
+  assert.equal(unchanged.version, version, 'a vote wakes no phone');
+  assert.doesNotMatch(JSON.stringify(unchanged), /votes|right|secret|oak|0{31}/);
+  assert.equal((await client(origin, { authorization: 'Bearer ' }).state()).status, 403);
+
+  const names = async (action) => slide.post(action).then(async () => (await phone(1).state()).keys);
+  assert.deepEqual(await names(showing(1, true)), []);
+  assert.deepEqual(await names({ type: 'names', areShown: true }), ['<b>oak', 'rude']);
+  assert.deepEqual(await names({ type: 'hide', device: deviceId(3) }), ['<b>oak']);
+  assert.deepEqual(await names(showing(2)), []);
+});
+
+test('a poll waits for the next page', async (context) => {
+  const { slide, phone } = await openRoom(context);
+  const waiting = phone(1).state((await phone(1).state()).version);
+  await slide.post(showing(2));
+  assert.equal((await waiting).page.place.step, 2);
+});
+
+test('a vote counts once, is fixed by the answer, and starts anew after a reset', async (context) => {
+  const { slide, phone } = await openRoom(context);
+  const votes = async () => Object.values((await slide.state()).room.questions['partitions:1'].votes);
+  for (const option of [1, 3, 3]) await phone(1).post(vote(option));
+  for (const page of [showing(1, true), showing(1)]) await slide.post(page);
+  assert.deepEqual([refusal(await phone(2).post(vote(3))), await votes()], [[409, 'closed'], [3]]);
+  for (const action of [{ type: 'reset', question: 'partitions:1' }, showing(1)]) await slide.post(action);
+  for (const [number, round] of [
+    [1, 0],
+    [2, 1],
+  ])
+    await phone(number).post(vote(number, round));
+  assert.deepEqual(await votes(), [2]);
+});
+
+test('each limit gives a clear refusal', async (context) => {
+  const { origin, phone } = await openRoom(context);
+  const cases = [
+    [key('x'.repeat(24)), []],
+    [key('🦀'.repeat(24)), []],
+    [key('x'.repeat(25)), [400, 'name-long']],
+    [key('{a}'), [400, 'name-braces']],
+    [key('a\nb'), [400, 'name-invalid']],
+    [key(7), [400, 'name-invalid']],
+    [key('x'.repeat(1024)), [413, 'too-large']],
+    [vote(4), [400, 'invalid']],
+    [{ ...vote(1), question: '__proto__' }, [400, 'invalid']],
+    [{ ...vote(1), room: 'rehearsal' }, [409, 'other-room']],
+    [null, [400, 'invalid']],
+  ];
+  for (const [index, [action, expected]] of cases.entries())
+    assert.deepEqual(refusal(await phone(index).post(action)), expected, JSON.stringify(action));
+  const foreign = client(origin, { 'x-device': deviceId(1), origin: 'http://other.example' });
+  assert.deepEqual(refusal(await foreign.post(vote(1))), [403, 'origin']);
+  for (let number = 0; number < 300; number += 1) assert.equal((await phone(number).state()).status, 200);
+  assert.deepEqual(refusal(await phone(300).state()), [429, 'full']);
+});
+
+test('a device has ten actions a second, and counts for five minutes unless it has answered', () => {
+  const state = new RoomState();
+  for (const action of [{ type: 'open', id: 'room', tab: 'tab' }, showing(1)]) state.present(action, 0);
+  for (let now = 0; now < 10; now += 1) state.attend(deviceId(1), vote(1), now);
+  assert.throws(() => state.attend(deviceId(1), vote(1), 999), new Refusal('too-fast'));
+  state.attend(deviceId(1), vote(2), 1001);
+  state.see(deviceId(2), 0);
+  assert.deepEqual(
+    [299_000, 900_000].map((now) => state.forPresenter(now).present),
+    [2, 1],
+  );
+});
+
+test('the code pairs once, five wrong ones void it, and the notes view sends no place', async (context) => {
+  const { access, origin, phone } = await openRoom(context);
+  const { token } = await phone(1).post({ code: access.code }, 'pair');
+  assert.deepEqual(refusal(await phone(2).post({ code: access.code }, 'pair')), [403, 'void-code']);
+  const notes = client(origin, { authorization: `Bearer ${token}` });
+  assert.deepEqual(refusal(await notes.post(showing(2))), [403, 'forbidden']);
+  await notes.post({ type: 'command', name: 'next' });
+  assert.deepEqual((await notes.state()).commands, [{ number: 1, name: 'next' }]);
+
+  const other = await openRoom(context);
+  const answers = [];
+  for (const code of [...Array(5).fill('wrong'), other.access.code])
+    answers.push((await other.phone(1).post({ code }, 'pair')).refused);
+  assert.deepEqual(answers, [...Array(4).fill('wrong-code'), 'void-code', 'void-code']);
+});

@@ -1,0 +1,81 @@
+// The room's keys in a lesson: in the queues of the first step, and in the charts of "This room".
+
+import { encodeValue, linkField, replaceFields } from '../base/fields.js';
+import { attemptAt } from '../lesson/task.js';
+import { roomWords } from './words.js';
+
+/** @typedef {import('../lesson/states.js').Engine} Engine */
+/** @typedef {import('../lesson/states.js').State} State */
+
+/** The lesson that has the room's keys. */
+export const LESSON = 'partitions';
+/** Fewer would prove nothing. */
+const MIN_KEYS = 5;
+
+/** By scenario and key. @type {Map<string, number | null | undefined>} */
+const partitions = new Map();
+
+/**
+ * Adds the room's records to the queues.
+ * @param {import('../lesson/states.js').Evaluated} shown
+ * @param {{name: string, isShown: boolean, device?: string}[]} keys oldest first @param {Engine} engine
+ * @returns {import('../lesson/states.js').Evaluated}
+ */
+export function withRecords(shown, keys, { evaluate, words }) {
+  if (!shown.records || keys.length === 0) return shown;
+  const placed = keys.map(({ name, isShown, device }) => {
+    const link = `${shown.answer.link}&${linkField('yours', name)}`;
+    if (!partitions.has(link)) partitions.set(link, evaluate(link).yours?.a);
+    return { partition: partitions.get(link), record: { key: isShown ? name : null, device } };
+  });
+  const queues = shown.records.queues.map((own, number) => [
+    ...own,
+    ...placed.filter(({ partition }) => partition === number).map(({ record }) => record),
+  ]);
+  const [{ partition, record }, n] = [placed[placed.length - 1], keys.length];
+  const sentence =
+    n === 1 && record.key
+      ? words.text('lesson.sent', { n, key: record.key, partition: String(partition) }, n)
+      : roomWords(words.lang).text('queues', { n }, n);
+  shown.answer.headline = [sentence];
+  return { ...shown, records: { ...shown.records, queues, newest: partition ?? null } };
+}
+
+/** Makes the states of "This room" for these names. @param {string[]} names @param {string} [own] is pinned @returns {import('../lesson/states.js').MoreStates} */
+export const roomStates =
+  (names, own) =>
+  ({ room, task }, { links, answer, place }, engine) => {
+    if (room === undefined || !task || place.lesson !== LESSON || new Set(names).size < MIN_KEYS) return [];
+    const words = roomWords(engine.words.lang);
+    // Fully encoded, a name is never a weight or a second column.
+    const pin = linkField('pin', own && names.includes(own) ? own : '');
+    const fields = [`rows=${[...new Set(names)].map(encodeValue).join(';')}`, pin, 'yours=', 'by=keys'];
+    /** @param {State['page']} page @param {string} text @param {() => string} scenario @returns {State} */
+    const state = (page, text, scenario) => {
+      const listed = {
+        ...answer,
+        change: -1,
+        scenario: links[0],
+        page,
+        text,
+        label: words.text('tab'),
+        isAnswer: false,
+      };
+      if (page !== place.page) return listed;
+      const link = replaceFields(scenario(), fields);
+      const { settings, alignment, redis } = engine.evaluate(link);
+      const [n, m] =
+        settings.panel === 'redis' ? [redis.together, redis.pairs] : [alignment.keysTogether, alignment.keys];
+      const counts = { n, m, a: settings.a.partitions, b: settings.b.partitions };
+      const headline = [words.text(settings.panel === 'redis' ? 'slots' : 'match', counts)];
+      return {
+        ...listed,
+        link,
+        headline,
+        why: [],
+        sign: n < m ? 'off' : engine.describe(link).sign.replace('hot', 'on'),
+      };
+    };
+    const solution = () => attemptAt(task, { ...place, page: 'solution', values: '' }, engine).link;
+    return [state('room', '', () => links[room]), state('room-solved', words.text('afterTask'), solution)];
+  };

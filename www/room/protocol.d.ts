@@ -1,0 +1,94 @@
+// What the server of `cargo xtask workshop` and its clients send each other.
+
+/** The presenter's page, without the presenter's guess and task values. */
+export interface Page {
+  place: { lesson: string; steps: string; own: string; step: number; page: string; change: number };
+  scenario: string;
+  /** The id of the step's question, task or puzzle; empty in the recap. */
+  question: string;
+  /** The number of its options while it is being asked, and otherwise 0. */
+  options: number;
+  /** Whether the answer is out. */
+  isRevealed: boolean;
+  /** Whether the step's guess is in `lesson.choice`. */
+  isRevised: boolean;
+  showsKeys: boolean;
+}
+
+/** What only the presenter's views get with a page. */
+export interface Notes {
+  lang: string;
+  title: string;
+  next: string;
+  lines: string[];
+  /** The options' texts, and the numbers of the right ones, from 1. */
+  choices: string[];
+  right: number[];
+  /** In minutes: when this step should end, and the lesson. */
+  due: number;
+  minutes: number;
+}
+
+export interface Question {
+  /** A reset starts the next one. */
+  round: number;
+  state: 'unasked' | 'open' | 'closed';
+  right: number[];
+  /** The option of each device, from 1. */
+  votes: Record<string, number>;
+  solved: string[];
+}
+
+/** The slide keeps a copy, and restores it to a restarted server. */
+export interface Room {
+  id: string;
+  /** The id of the slide's tab. */
+  tab: string;
+  page: Page | null;
+  notes: Notes | null;
+  questions: Record<string, Question>;
+  /** The name of each device, oldest first. */
+  keys: [device: string, name: string][];
+  hidden: string[];
+  showsNames: boolean;
+  /** The server's time at the first step. */
+  startedAt: number | null;
+}
+
+export type Command = 'next' | 'back' | 'reset';
+
+export interface PresenterSnapshot {
+  version: string;
+  now: number;
+  room: Room | null;
+  /** The number of devices in the room. */
+  present: number;
+  /** The notes view's latest presses, for the slide. */
+  commands: { number: number; name: Command }[];
+}
+
+export interface AttendeeSnapshot {
+  version: string;
+  room: string | null;
+  page: Page | null;
+  round: number;
+  isOpen: boolean;
+  /** The names that the page shows. */
+  keys: string[];
+}
+
+export type AttendeeAction = { room: string } & (
+  | { type: 'vote'; question: string; round: number; option: number }
+  | { type: 'solve'; question: string }
+  | { type: 'key'; name: string }
+);
+
+export type PresenterAction =
+  | { type: 'open'; id: string; tab: string }
+  | { type: 'restore'; room: Room }
+  | { type: 'resume'; tab: string }
+  | { type: 'show'; tab: string; page: Page; notes: Notes }
+  | { type: 'reset'; question: string }
+  | { type: 'names'; areShown: boolean }
+  | { type: 'hide'; device: string }
+  | { type: 'command'; name: Command };

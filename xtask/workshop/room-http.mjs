@@ -1,0 +1,118 @@
+// The room over HTTP: `GET /room/state` is a long poll, and `POST /room/action` and `/room/pair` take JSON.
+
+import { randomBytes } from 'node:crypto';
+
+import { MAX_ACTIONS_PER_SECOND, MAX_DEVICES, Refusal, RoomState } from './room.mjs';
+
+/** @typedef {import('node:http').IncomingMessage} Request */
+/** @typedef {import('node:http').ServerResponse} Response */
+
+const POLL_MILLISECONDS = 20_000;
+/** In bytes. The slide sends its lesson, and the whole room after a restart. */
+const MAX_BODY = { slide: 4_000_000, other: 1024 };
+const NOTES_ACTIONS = ['command', 'names', 'hide'];
+
+/** @type {Record<string, [status: number, message: string]>} */
+const REFUSALS = {
+  forbidden: [403, 'Only the presenter can do this.'],
+  origin: [403, "A POST needs this server's own Origin."],
+  full: [429, `The room has ${MAX_DEVICES} devices.`],
+  'too-fast': [429, `A device has ${MAX_ACTIONS_PER_SECOND} actions a second.`],
+  'too-large': [413, 'The request is too large. The limit for a device is 1 KB.'],
+  closed: [409, 'The vote has closed.'],
+  'other-room': [409, 'That room is not open.'],
+  offline: [409, 'No room is open.'],
+  'name-long': [400, 'A name has up to 24 characters.'],
+  'name-braces': [400, 'A name has no braces.'],
+  'wrong-code': [403, 'That is not the code.'],
+  'void-code': [403, 'The code is used up. Restart the server for a new one.'],
+};
+
+/** @param {Response} response @param {string} json */
+const send = (response, json, status = 200) =>
+  response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(json);
+
+/** @param {Request} request @param {number} limit */
+async function bodyOf(request, limit) {
+  const [chunks, { origin = '', host }] = [/** @type {Buffer[]} */ ([]), request.headers];
+  if (!URL.canParse(origin) || new URL(origin).host !== host) throw new Refusal('origin');
+  let size = 0;
+  // Leaving the loop early would destroy the connection before the refusal is sent.
+  for await (const chunk of request) {
+    size += chunk.length;
+    if (size <= limit) chunks.push(chunk);
+  }
+  if (size > limit) throw new Refusal('too-large');
+  return JSON.parse(Buffer.concat(chunks).toString());
+}
+
+/** One audience's snapshot, and the polls that wait for the next. */
+class Feed {
+  /** A version of an earlier run of the server never matches. */
+  #run = randomBytes(6).toString('hex');
+  #count = 0;
+  #json = '';
+  /** @type {Set<Response>} */
+  #waiting = new Set();
+
+  /** Wakes the polls if the snapshot has changed. @param {object} snapshot */
+  update(snapshot) {
+    const json = JSON.stringify(snapshot);
+    if (json === this.#json) return;
+    [this.#json, this.#count] = [json, this.#count + 1];
+    for (const response of this.#waiting) this.#answer(response);
+  }
+
+  /** @param {Response} response */
+  #answer(response) {
+    this.#waiting.delete(response);
+    send(response, `{"version":"${this.#run}.${this.#count}","now":${Date.now()},${this.#json.slice(1)}`);
+  }
+
+  /** @param {string | null} version the one that the client has @param {Response} response */
+  poll(version, response) {
+    if (version !== `${this.#run}.${this.#count}`) return this.#answer(response);
+    this.#waiting.add(response);
+    const timeout = setTimeout(() => this.#waiting.has(response) && this.#answer(response), POLL_MILLISECONDS);
+    response.on('close', () => {
+      clearTimeout(timeout);
+      this.#waiting.delete(response);
+    });
+  }
+}
+
+/** Returns the handler of the room's three paths. @param {import('./access.mjs').Access} access */
+export function roomHandler(access) {
+  const [state, attendees, presenters] = [new RoomState(), new Feed(), new Feed()];
+  const publish = () => {
+    attendees.update(state.forAttendees());
+    presenters.update(state.forPresenter(Date.now()));
+  };
+
+  /** @param {Request} request @param {Response} response */
+  async function handle(request, response) {
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://room');
+    const [{ authorization }, device] = [request.headers, String(request.headers['x-device'])];
+    const role = authorization === undefined ? 'attendee' : access.roleOf(authorization);
+    if (pathname === '/room/state') {
+      if (role === 'attendee') state.see(device, Date.now());
+      publish();
+      return (role === 'attendee' ? attendees : presenters).poll(searchParams.get('version'), response);
+    }
+    if (request.method !== 'POST') throw new Refusal('invalid');
+    const body = await bodyOf(request, role === 'slide' ? MAX_BODY.slide : MAX_BODY.other);
+    if (pathname === '/room/pair') return send(response, JSON.stringify({ token: access.pair(body.code) }));
+    if (role === 'attendee') state.attend(device, body, Date.now());
+    else if (role === 'slide' || NOTES_ACTIONS.includes(body.type)) state.present(body, Date.now());
+    else throw new Refusal('forbidden');
+    publish();
+    send(response, '{}');
+  }
+
+  return (/** @type {Request} */ request, /** @type {Response} */ response) =>
+    handle(request, response).catch((error) => {
+      const refused = error instanceof Refusal ? error.message : 'invalid';
+      const [status, message] = REFUSALS[refused] ?? [400, 'The request is not valid.'];
+      send(response, JSON.stringify({ refused, message }), status);
+    });
+}
