@@ -8,6 +8,7 @@ use crate::redis::recording::Recording;
 /// It is stored in [`Scenario::trace`], which is not exhaustive. Only the methods here know that.
 /// That type is `Send` and `Sync`, so nothing here may hold a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub(super) struct Later {
     pub tagging: TagOptions,
     /// See [`Scenario::reads_each_key`].

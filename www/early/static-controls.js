@@ -40,6 +40,8 @@ export class StaticControls {
   onIntent = () => {};
   /** Whether the live figure has taken over. */
   isReplaced = false;
+  /** Whether the element has given up, and says so itself. */
+  isStopped = false;
   field;
   #card;
   #root;
@@ -82,7 +84,7 @@ export class StaticControls {
 
   /** Says that the figure is loading, and asks for it. */
   use() {
-    this.field.showLoading();
+    if (!this.isStopped) this.field.showLoading();
     this.onIntent(true);
   }
 

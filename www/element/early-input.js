@@ -48,7 +48,9 @@ export class EarlyInput {
     const [host, element, { can, lesson, language }] = [this.#host, this.#element, this.#store];
     const { kind, fields } = formIn(host);
     const hasInput = can.keyList || (fields.includes('yours') && !host.hasAttribute('concealed'));
-    if (!hasInput || lesson !== '' || controlsOf(host)) return this.hide();
+    const controls = controlsOf(host);
+    if (controls) controls.isStopped = false;
+    if (!hasInput || lesson !== '' || controls) return this.hide();
     const card = !this.#shown && cardOf(host);
     if (card) return void new StaticControls(host, card);
     setAttribute(element, 'data-form', kind);
@@ -75,7 +77,9 @@ export class EarlyInput {
   stop() {
     this.hide();
     const controls = controlsOf(this.#host);
-    if (controls) setText(controls.field.status, '');
+    if (!controls) return;
+    controls.isStopped = true;
+    setText(controls.field.status, '');
   }
 
   /** @param {{element: HTMLElement, replay?: (entered: Entered[]) => void}} view @param {() => void} show puts the view in the fallback's place */

@@ -42,9 +42,13 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report) {
         let (left, right) = points.iter().fold((width, 0.0), |(left, right), (x, _)| (x.min(left), x.max(right)));
         if block.slot.is_none() {
             pen.dashed_hline(left, right, y, 1.0, color, SPLIT_DASH);
-            points.into_iter().for_each(|center| pen.diamond(center, radius + 0.5, color));
-        } else {
-            points.into_iter().for_each(|center| pen.circle(center, radius, color));
+        }
+        for center in points {
+            if block.slot.is_none() {
+                pen.diamond(center, radius + 0.5, color);
+            } else {
+                pen.circle(center, radius, color);
+            }
         }
     }
 }

@@ -6,7 +6,7 @@
 //! 3. A pattern is read as its first key is.
 //! 4. A long list has one reading: that of most of its keys. Keys that the user typed beside it keep their own.
 
-use alloc::{borrow::Cow, collections::BTreeSet, rc::Rc, vec, vec::Vec};
+use alloc::{borrow::Cow, boxed::Box, collections::BTreeSet, rc::Rc, vec, vec::Vec};
 use core::ops::Range;
 
 use super::families::{COST_PER_KEY, Plan, Profile, are_grouped_by_id, has_inner_id, is_time, key_at};
@@ -66,7 +66,7 @@ enum LongList {
     None,
     /// The scenario's table, which its own cache cannot hold.
     All,
-    Some(Table),
+    Some(Box<Table>),
 }
 
 impl Sources {
@@ -88,8 +88,10 @@ impl Sources {
                 LongList::All
             } else {
                 let mut list = Table::new([""]);
-                long.into_iter().for_each(|row| list.push([table.cell(row, 0)], table.weight(row)));
-                LongList::Some(list)
+                for row in long {
+                    list.push([table.cell(row, 0)], table.weight(row));
+                }
+                LongList::Some(Box::new(list))
             };
             let keys = alone.into_iter().map(|row| row..row + 1);
             Ok(Self {

@@ -95,12 +95,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         "redis.redact" => redis.command = redis.command.as_deref().map(crate::redis::redact::text),
         "redis.layout" if bytes.trim_ascii().is_empty() => redis.layout = None,
         "redis.layout" => redis.layout = layout::read(&bytes, issues).or(redis.layout.take()),
-        // As a choice among the masters, not as a number of them: none of it is none chosen.
-        "redis.node" => {
-            let most = u32::from(MAX_MASTERS) - 1;
-            redis.node = (!text.is_empty())
-                .then(|| number(field, text, (0, most), redis.node.unwrap_or(0).into(), issues) as u16);
-        }
+        "redis.node" => redis.node = node(field, text, redis.node, issues),
         "redis.server" => {
             let found = Server::from_id(text).map(|server| redis.server = server);
             choice(field, text, found, redis.server.id(), issues);
@@ -136,6 +131,12 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         "pin" => view.pin = (!value.is_empty()).then_some(bytes),
         _ => issue::record(issues, "link", "unknown-field", field, ""),
     }
+}
+
+/// The number of a master; `None` for an empty text.
+fn node(field: &str, text: &str, before: Option<u16>, issues: &mut Vec<Issue>) -> Option<u16> {
+    let most = u32::from(MAX_MASTERS) - 1;
+    (!text.is_empty()).then(|| number(field, text, (0, most), before.unwrap_or(0).into(), issues) as u16)
 }
 
 /// Reads `redis.keys`.
