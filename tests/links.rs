@@ -277,7 +277,7 @@ fn the_contract_lists_the_fields_of_the_code() {
     let presets = preset::ALL.iter().map(|preset| preset.link.to_owned());
     let mut written = BTreeSet::new();
     // Only a long list has `redis.typed`.
-    let long_list: String = (0..50).map(|id| format!("{id};")).collect();
+    let long_list: String = (0..50).map(|id| id.to_string() + ";").collect();
     let typed = format!("v1:redis.keys=auto&redis.typed=user:7&rows={long_list}user:7");
     for link in golden.chain(known).chain(presets).chain([typed]) {
         let canonical = link::write(&link::read(&link, None).0).0;

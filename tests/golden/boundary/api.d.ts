@@ -27,6 +27,7 @@ export class Language {
     constructor(lang: string, json: string);
     parseLine(line: string): ParsedLine;
     partitioners(): SaidGroup[];
+    playground(link: string, full: string): string;
     reading(reading: string): SaidReading;
     snippet(link: string, controls: string, full: string, title: string): string;
     title(client: string): string;

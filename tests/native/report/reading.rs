@@ -181,7 +181,7 @@ fn the_headline_counts_the_pairs_or_groups() {
 #[test]
 fn the_pairs_of_many_ids_are_certain_and_computed_in_slices() {
     let scenario = scenario(&numbered("order-#", 5_000), "redis.tags=on");
-    let slices = (1..).find(|_| prepare(&scenario, 2_000)).unwrap();
+    let slices = (1..100_000).find(|_| prepare(&scenario, 2_000)).unwrap();
     let report = report(&scenario, Vec::new());
     assert!(slices > 5);
     assert_eq!((report.redis.together, report.redis.together_plain, report.redis.pairs), (5_000, 0, 5_000));

@@ -162,7 +162,13 @@ fn the_page_names_no_words_that_are_not_there() {
         let calls = script.split("ords.text('").skip(1).filter_map(|part| part.split_once('\''));
         named.extend(calls.map(|(name, _)| (path.display().to_string(), name.to_owned())));
     }
-    let unknown: Vec<_> = named.iter().filter(|(_, name)| !words.contains_key(name)).collect();
+    // The live room has messages of its own.
+    let of_room = read("www/room/words.js");
+    let is_of_room = |(path, name): &(String, String)| {
+        Path::new(path).parent().is_some_and(|folder| folder.ends_with("room"))
+            && [format!(" {name}: ["), format!(" '{name}': [")].iter().any(|entry| of_room.contains(entry))
+    };
+    let unknown: Vec<_> = named.iter().filter(|used| !words.contains_key(&used.1) && !is_of_room(used)).collect();
     assert_eq!(unknown, Vec::<&(String, String)>::new());
     assert!(named.len() > 100, "only {} uses found: does the page ask for words in another way?", named.len());
 }
