@@ -31,8 +31,8 @@ impl Naming<'_> {
         placements: &Placements,
         rank: impl FnOnce(&[bool]) -> Vec<u32>,
     ) -> Resumable<Rc<Vec<u32>>> {
-        static ON_MASTER: Job<(KeySettings, Option<Arc<Ids>>, Rename, Cluster, u16), Vec<u32>> =
-            Job::with_cache_size(2);
+        type Inputs = (KeySettings, Option<Arc<Ids>>, Rename, Cluster, u16);
+        static ON_MASTER: Job<Inputs, Vec<u32>> = Job::with_cache_size(2);
         let Placements { rows, budget, .. } = *placements;
         let cluster = self.redis.cluster();
         let ids = self.names.as_ref().map(|names| Arc::clone(&names.ids));
