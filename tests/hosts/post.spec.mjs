@@ -48,7 +48,11 @@ async function typeInEach(page) {
   const figures = await page.locator('co-partition').all();
   for (const figure of figures) {
     await figure.scrollIntoViewIfNeeded();
-    await figure.getByRole('textbox', { name: /key/ }).focus();
+    // The live field may replace the static one between finding it and focusing it.
+    await expect(async () => {
+      await figure.getByRole('textbox', { name: /key/ }).focus();
+      expect(await figure.evaluate((element) => element.contains(document.activeElement))).toBe(true);
+    }).toPass();
     await page.keyboard.type('maple\n');
     await expect(figure.locator('.says, .result')).toContainText('maple');
   }
