@@ -7,6 +7,7 @@ pub(crate) mod number;
 pub(crate) mod shorten;
 pub(crate) mod tagged;
 pub(crate) mod topic_names;
+mod words;
 
 #[cfg(feature = "chart")]
 pub use labels::Labels;

@@ -23,11 +23,6 @@ pub(super) fn label(report: &Report, key: &str, max_columns: usize) -> Option<St
     distinct::label(visible(key), report.listed_keys(), max_columns)
 }
 
-/// The same with up to two ellipses, for room that is reserved for names.
-pub(super) fn excerpt(report: &Report, key: &str, max_columns: usize) -> Option<String> {
-    distinct::excerpt(visible(key), report.listed_keys(), max_columns)
-}
-
 /// The same for a key that is named in any case.
 pub(super) fn fit(report: &Report, key: &str, max_columns: usize) -> String {
     distinct::shorten(visible(key), report.listed_keys(), max_columns)

@@ -1,7 +1,8 @@
 //! The two charts of the consumer lag model, at a time in seconds. Lengths are in CSS pixels.
 //!
 //! - The timeline is a line chart of the total lag, filled up to that time.
-//! - The flow has a column per partition, in which records fall onto a bar for its lag. Below the columns, a box per consumer shows its
+//! - The flow has a column per partition, with a bar for its lag. Arriving records fall through a band above the scale.
+//!   Below the columns, a box per consumer shows its
 //!   utilization.
 //!
 //! The model runs in *phases*, during each of which the assignment and the partitions' record rates are constant.
@@ -36,9 +37,8 @@ const TITLE_POSITION: Point = (0.0, 10.0);
 /// The y axis covers at least this many records.
 const MIN_Y_MAX: f64 = 10.0;
 
-// The top of the y axis, relative to the largest lag.
-const TIMELINE_HEADROOM: f64 = 1.05;
-const FLOW_HEADROOM: f64 = 1.4;
+/// The top of the y axis, relative to the largest lag.
+const HEADROOM: f64 = 1.05;
 
 /// The width of the timeline up to the current time.
 const PLAYED_STROKE: f64 = 2.0;
@@ -50,8 +50,10 @@ const BAR_FRACTION: f64 = 0.7;
 const MAX_BAR_WIDTH: f64 = 48.0;
 const MAX_DOT_SIZE: f64 = 4.0;
 /// The partition with the highest rate has this many dots in flight.
-const MAX_DOTS: f64 = 14.0;
-/// The model time that a dot takes to fall through the plot.
+const MAX_DOTS: f64 = 6.0;
+/// The band of the dots, as a fraction of the chart's height.
+const BAND_FRACTION: f64 = 0.16;
+/// The model time that a dot takes to fall through the band.
 const FALL_SECONDS: f64 = 3.0;
 /// The golden ratio keeps the dots of neighbouring partitions out of step.
 const DOT_SHIFT_PER_PARTITION: f64 = 0.618;
@@ -118,7 +120,7 @@ pub(super) fn compose_timeline(pen: &mut Pen, report: &Report, time: f64) -> Opt
     let x = Axis { from: 0.0, to: duration, min_tick_step: Some(1.0), label: &|second| (second as u32).to_string() };
     let y = Axis {
         from: 0.0,
-        to: peak.max(MIN_Y_MAX) * TIMELINE_HEADROOM,
+        to: peak.max(MIN_Y_MAX) * HEADROOM,
         min_tick_step: Some(1.0),
         label: &|value| si_label(value, labels),
     };
@@ -146,11 +148,11 @@ pub(super) fn compose_flow(pen: &mut Pen, report: &Report, time: f64) -> Option<
     let partition_count = phase.rates.len();
     let columns = charted_partitions.iter().filter(|partition| (**partition as usize) < partition_count).count() as f64;
     let peak = shared_peak(report, |model| model.frames.iter().map(|lags| max(lags)).fold(MIN_Y_MAX, f64::max));
-    let y =
-        Axis { from: 0.0, to: peak * FLOW_HEADROOM, min_tick_step: Some(1.0), label: &|value| si_label(value, labels) };
+    let y = Axis { from: 0.0, to: peak * HEADROOM, min_tick_step: Some(1.0), label: &|value| si_label(value, labels) };
     // The x axis has no ticks, because the columns are not in partition order. Their numbers are drawn below.
     let x = Axis { from: 0.0, to: columns, min_tick_step: None, label: &|_| String::new() };
-    let plot = Plot::draw(pen, x, y, Vec::new())?;
+    let band = (pen.look.height * BAND_FRACTION).round();
+    let plot = Plot::draw_below(pen, band, x, y, Vec::new())?;
     pen.text_left(TITLE_POSITION, Font::STRONG, theme.ink, labels.partition_lag());
 
     let (area, max_rate) = (plot.area(), max(&phase.rates));
@@ -163,12 +165,10 @@ pub(super) fn compose_flow(pen: &mut Pen, report: &Report, time: f64) -> Option<
         for &partition in partitions {
             let Some(index) = charted_partitions.iter().position(|charted| *charted == partition) else { continue };
             let (_, bar_top) = plot.at(0.0, interpolate(time, &|second| lags_by_second[second][index]));
-            draw_partition(
-                pen,
-                column,
-                bar_top,
-                FallingDots::new(partition, phase.rates[partition as usize], max_rate, time),
-            );
+            let width = (column.width * BAR_FRACTION).min(MAX_BAR_WIDTH);
+            pen.rect(column.center_x() - width / 2.0, bar_top, width, column.bottom() - bar_top, theme.off);
+            let dots = FallingDots::new(partition, phase.rates[partition as usize], max_rate, time);
+            dots.draw(pen, Rect { y: area.y - band, height: band - 2.0 * MAX_DOT_SIZE, ..column });
             if numbers_fit {
                 let position = (column.center_x(), area.bottom() + PARTITION_LABEL_OFFSET);
                 pen.text_centered(position, Font::LABEL, theme.ink3, &partition.to_string());
@@ -215,7 +215,7 @@ fn draw_consumers(pen: &mut Pen, phase: &LagPhase, mut consumers: Vec<(Rect, f64
 /// The evenly spaced dots that stand for the records which arrive in a partition.
 #[derive(Clone, Copy)]
 struct FallingDots {
-    /// The number of dots that would fill the column's height, in proportion to the partition's rate. It can be fractional, or 0.
+    /// The number of dots that would fill the band's height, in proportion to the partition's rate. It can be fractional, or 0.
     per_column: f64,
     /// How far the highest dot is below the top, as a fraction of the spacing between dots.
     top_offset: f64,
@@ -230,20 +230,14 @@ impl FallingDots {
         // After each whole spacing, a new dot enters at the top.
         Self { per_column, top_offset: (spacings_fallen + stagger).fract() }
     }
-}
 
-/// Draws a partition's lag as a bar in the problem colour, and the falling dots above it.
-fn draw_partition(pen: &mut Pen, column: Rect, bar_top: f64, dots: FallingDots) {
-    let (x, width) = (column.center_x(), (column.width * BAR_FRACTION).min(MAX_BAR_WIDTH));
-    pen.rect(x - width / 2.0, bar_top, width, column.bottom() - bar_top, pen.theme.off);
-    let size = width.min(MAX_DOT_SIZE);
-    let max_depth = bar_top - size - column.y;
-    // This is `depth < max_depth`, multiplied by `per_column` because that can be 0.
-    let is_above_bar = |spacings: f64| spacings * column.height < dots.per_column * max_depth;
-    let mut spacings_from_top = dots.top_offset;
-    while is_above_bar(spacings_from_top) {
-        let depth = spacings_from_top / dots.per_column * column.height;
-        pen.rect(x - size / 2.0, column.y + depth, size, size, pen.theme.on);
-        spacings_from_top += 1.0;
+    fn draw(self, pen: &mut Pen, area: Rect) {
+        let size = (area.width * BAR_FRACTION).min(MAX_DOT_SIZE);
+        let mut spacings_from_top = self.top_offset;
+        while spacings_from_top < self.per_column {
+            let depth = spacings_from_top / self.per_column * area.height;
+            pen.rect(area.center_x() - size / 2.0, area.y + depth, size, size, pen.theme.on);
+            spacings_from_top += 1.0;
+        }
     }
 }

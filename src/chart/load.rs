@@ -36,7 +36,7 @@ pub(super) mod units;
 
 const TEXT_LINE: f64 = 16.0;
 const MIN_ROW_HEIGHT: f64 = 16.0;
-const MAX_ROW_HEIGHT: f64 = 72.0;
+const MAX_ROW_HEIGHT: f64 = 160.0;
 /// Between two topics, as a fraction of the chart's width.
 const GAP_FRACTION: f64 = 0.03;
 

@@ -8,6 +8,7 @@ mod cells;
 mod heat;
 mod labels;
 mod marks;
+mod names;
 
 /// The largest partition count at which cells are rendered one by one.
 const MAX_CELL_PARTITIONS: u32 = 24;

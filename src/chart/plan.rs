@@ -1,6 +1,6 @@
 //! The Plan chart: a bar for each candidate partition count, with the busiest consumer's share of the traffic.
 //!
-//! If the keys keep changing, a whisker shows the range for other keys with the same traffic. Where bars would be too thin, a line and
+//! If the keys keep changing, the whisker of a marked count shows the range for other keys with the same traffic. Where bars would be too thin, a line and
 //! a band replace them. Lengths are in CSS pixels.
 
 use alloc::{
@@ -183,7 +183,7 @@ impl Bars<'_> {
             pen.rect((x - width / 2.0).round(), y, width, self.y(0.0) - y, color);
         }
         let [low, high] = [row.other_keys.low, row.other_keys.high].map(|share| self.y(share));
-        if !is_thin && !self.plan.stable_keys && high < low {
+        if !is_thin && !self.plan.stable_keys && high < low && (marker.is_some() || is_hovered) {
             let cap = (width / 4.0).min(GAP);
             pen.rect(x.round() - 0.5, high, 1.0, low - high, theme.edge);
             for y in [low, high] {
@@ -252,12 +252,13 @@ impl Bars<'_> {
         // From the left, so that a name can give way to the right. It has its count, since it may not be below its bar.
         labelled.truncate(self.markers.len());
         labelled.sort_unstable();
-        for marker in
-            labelled.iter().flat_map(|count| self.markers.iter().filter(|marker| marker.outcome.count == *count))
-        {
+        for count in labelled {
+            let markers: Vec<_> = self.markers.iter().filter(|marker| marker.outcome.count == count).collect();
+            let Some(marker) = markers.first() else { continue };
+            let names: Vec<_> = markers.iter().rev().map(|marker| marker.name).collect();
             let shifts = (0..40).map(f64::from).flat_map(|steps| [steps * GAP, -steps * GAP]);
-            let places: Vec<_> = shifts.map(|shift| (self.x(marker.outcome.count) + shift, name_y)).collect();
-            write(&places, Font::STRONG, marker.color, &format!("{}: {}", marker.name, marker.outcome.count));
+            let places: Vec<_> = shifts.map(|shift| (self.x(count) + shift, name_y)).collect();
+            write(&places, Font::STRONG, marker.color, &format!("{}: {count}", names.join(", ")));
         }
         write(&[(area.right(), name_y), (area.x, name_y)], Font::LABEL, theme.ink3, labels.partition_count());
     }

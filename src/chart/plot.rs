@@ -110,14 +110,19 @@ pub(super) struct Plot<'a>(Cartesian2d<Axis<'a>, Axis<'a>>);
 impl<'a> Plot<'a> {
     /// Draws the grid, the tick labels and the series over the whole figure. `None` if the figure is too small.
     pub fn draw(pen: &mut Pen, x: Axis<'a>, y: Axis<'a>, series: Vec<Series>) -> Option<Self> {
-        let (theme, width, height) =
-            (pen.theme, pen.look.width - MARGIN_LEFT - MARGIN_RIGHT, pen.look.height - MARGIN_TOP - MARGIN_BOTTOM);
+        Self::draw_below(pen, 0.0, x, y, series)
+    }
+
+    /// Like [`draw`](Self::draw), with a free band of this height above the plot.
+    pub fn draw_below(pen: &mut Pen, band: f64, x: Axis<'a>, y: Axis<'a>, series: Vec<Series>) -> Option<Self> {
+        let (theme, top) = (pen.theme, MARGIN_TOP + band);
+        let (width, height) = (pen.look.width - MARGIN_LEFT - MARGIN_RIGHT, pen.look.height - top - MARGIN_BOTTOM);
         if width < 1.0 || height < 1.0 {
             return None;
         }
         let area = Recorder(pen).into_drawing_area();
         let mut chart: ChartContext<_, _> = ChartBuilder::on(&area)
-            .margin_top(to_units(MARGIN_TOP))
+            .margin_top(to_units(top))
             .margin_right(to_units(MARGIN_RIGHT))
             .x_label_area_size(to_units(MARGIN_BOTTOM))
             .y_label_area_size(to_units(MARGIN_LEFT))

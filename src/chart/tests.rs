@@ -260,11 +260,8 @@ fn the_newest_typed_key_and_the_why_strips_are_always_named() {
             for chart in [Chart::Mapping, Chart::Load] {
                 let marks = case.marks(Drawing::Full(chart), size, &Extras { explained, ..Extras::default() });
                 let names_it = |text: &&str| {
-                    let (head, tail) =
-                        text.split(' ').next().and_then(|name| name.split_once('…')).unwrap_or((text, ""));
-                    let key = &keys[id as usize];
-                    text.starts_with(key)
-                        || (head.len() + tail.len() >= 8 && key.starts_with(head) && key.ends_with(tail))
+                    let name = text.split(' ').next().unwrap_or_default();
+                    crate::text::distinct::could_be(name, &keys[id as usize])
                 };
                 assert!(texts(&marks).iter().any(names_it), "key {id} in {chart:?} at {size:?}, {}", case.name);
             }

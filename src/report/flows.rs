@@ -108,6 +108,13 @@ impl Flows {
         share(amount.get(measure), self.whole.get(measure)).unwrap_or(0.0)
     }
 
+    /// The row of a partition's heaviest key that misses, or else of its heaviest.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub fn heaviest_key(&self, source: Source) -> Option<u32> {
+        let pairs = self.pairs.iter().filter(|pair| source.topic.select(pair.a, pair.b) == Some(source.partition));
+        pairs.max_by_key(|pair| (pair.a != pair.b, pair.heaviest.1, pair.weight)).map(|pair| pair.heaviest.0)
+    }
+
     /// The partitions that the keys of `source` have in the other topic, heaviest first.
     pub fn destinations(&self, source: Source, measure: Measure) -> Vec<(u32, Amount)> {
         let destination = |pair: &PairTotals| {

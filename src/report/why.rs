@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 
 use super::{
-    KeyRow, Report, TraceSide,
+    KeyRow, Pick, Report, TraceSide,
     evidence::Weighted,
     label,
     placed::{KEY_COLUMN_A, key_column_b},
@@ -60,7 +60,10 @@ impl Report {
             let keys = [KEY_COLUMN_A, key_column_b(table)].map(|column| table.cell(id as usize, column));
             Some(Why { id: Some(id), paths: self.paths(scenario, keys, true)? })
         };
-        selected.filter(|id| (*id as usize) < table.len()).and_then(of_row).or_else(|| of_row(self.telling_key()?))
+        selected
+            .filter(|id| (*id as usize) < table.len())
+            .and_then(of_row)
+            .or_else(|| of_row(self.followed_key(None).or_else(|| self.telling_key())?))
     }
 
     /// The steps of the command's first key, and of the first in another slot or else the second. The rows are the commands' keys.
@@ -71,6 +74,12 @@ impl Report {
         let rows = [Some(first), second].map(|key| self.redis.rows.iter().find(|row| row.keys.first() == key));
         let names = rows.into_iter().filter_map(|row| scenario.rows.cell(row?.id as usize, KEY_COLUMN_A));
         Some(Why { id: None, paths: Paths::to_slots(names) })
+    }
+
+    /// The heaviest key of the partition that the Mapping chart follows, preferably one that misses; `None` for other charts.
+    pub(crate) fn followed_key(&self, selection: Option<&Pick>) -> Option<u32> {
+        let follows = self.panel() == Panel::Mapping && self.has_mapping_bars();
+        follows.then(|| self.mapping.flows.heaviest_key(self.followed(selection)))?
     }
 
     /// The heaviest listed key that shows the open panel's problem, or else the heaviest.

@@ -83,12 +83,14 @@ impl Companion {
             Some(tagging) => TagSwitch { field: "redis.tags", is_on: tagging.is_on, has_effect: tagging.can_rename },
             None => TagSwitch { field: "tags", is_on: settings.tags, has_effect: true },
         };
+        let is_hot = panel::redis::hot_master(voice.report).is_some();
+        let without_groups = || voice.message(if is_hot { "companion.hotMaster" } else { "companion.noGroups" });
         Self {
             panel: Panel::Redis.id(),
             chart: "slots-small",
-            caption: counts::shared_slots(voice).unwrap_or_else(|| voice.message("companion.noGroups")).plain(),
+            caption: counts::shared_slots(voice).unwrap_or_else(without_groups).plain(),
             remark: counts::assumed_prefixes(voice).unwrap_or_default().plain(),
-            is_hot: panel::redis::hot_master(voice.report).is_some(),
+            is_hot,
             tags: Some(tags),
         }
     }

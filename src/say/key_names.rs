@@ -3,11 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{Text, Voice};
-use crate::text::{
-    distinct,
-    shorten::{columns, cut},
-    tagged,
-};
+use crate::text::{distinct, shorten::columns, tagged};
 
 /// A larger set is counted, after its first keys.
 pub(super) const MAX_NAMED: usize = 3;
@@ -19,7 +15,7 @@ impl Voice<'_> {
     }
 }
 
-/// A long key is shortened around its hash tag or in the middle, unless it could then be one of `others` or another listed key.
+/// A long key is shortened around its hash tag if it has one, and so that it differs from `others` and the other listed keys.
 pub(super) fn beside(voice: &Voice, key: &str, others: &[&str]) -> Text {
     let width = voice.words.key_width();
     if columns(key) <= width {
@@ -29,8 +25,7 @@ pub(super) fn beside(voice: &Voice, key: &str, others: &[&str]) -> Text {
         others.iter().copied().chain(voice.report.listed_keys()).filter(|other| *other != key).collect();
     // A JSON key has braces too, but often ends in its id.
     let around_tag = tagged::parts(key, &others, width).filter(|_| !key.contains('"')).map(|parts| parts.concat());
-    let mut labels = around_tag.into_iter().chain([cut(key, width)]);
-    let label = labels.find(|label| !others.iter().any(|other| distinct::could_be(label, other)));
+    let label = around_tag.filter(|label| !others.iter().any(|other| distinct::could_be(label, other)));
     Text::key(&label.unwrap_or_else(|| distinct::shorten(key, others, width)))
 }
 

@@ -118,6 +118,12 @@ impl<'a> Voice<'a> {
         Self { is_in_page: true, followed, ..self.with_variant("@page") }
     }
 
+    /// Shortens keys and topic names only beyond this many columns.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn with_names_up_to(self, columns: usize) -> Self {
+        Self { name_width: columns, words: self.words.with_key_width(columns), ..self }
+    }
+
     /// Disables the shortening of topic names, for exports.
     #[must_use]
     pub fn with_whole_names(self) -> Self {

@@ -1,32 +1,28 @@
 //! Shortens a name, such as a key or a topic, so that it still differs from the names beside it.
+//!
+//! It keeps its rarest [`Words`]. A name without such words is cut by characters.
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::shorten::{columns, cut};
+use super::{
+    shorten::{columns, cut, head_end, tail_start},
+    words::Words,
+};
 
-/// A shortened name keeps at least this many characters.
+/// A name that is cut by characters keeps at least this many characters.
 const MIN_KEPT: usize = 8;
 /// The least room for a shortened name.
 #[cfg(feature = "chart")]
 pub(crate) const MIN_COLUMNS: usize = MIN_KEPT + 1;
 
-/// A name in `max_columns`: whole if it fits, or else with one ellipsis, at least eight characters, and such that it could be none
-/// of the `others`, which may include it. `None` if there is no such label.
+/// A name in `max_columns`: whole if it fits, or else legible and such that it could be none of the `others`, which may include it.
+/// `None` if there is no such label.
 #[cfg(feature = "chart")]
 pub(crate) fn label<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> Option<String> {
     if columns(name) <= max_columns {
         return Some(name.into());
     }
-    Lookalikes::new(name, others).with_one_ellipsis(max_columns, MIN_KEPT)
-}
-
-/// Like `label`, but a name that differs only in its middle gets a second ellipsis before it is left out.
-#[cfg(feature = "chart")]
-pub(crate) fn excerpt<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> Option<String> {
-    if columns(name) <= max_columns {
-        return Some(name.into());
-    }
-    Lookalikes::new(name, others).with_fewest_ellipses(max_columns, MIN_KEPT)
+    (max_columns >= MIN_COLUMNS).then(|| Lookalikes::new(name, others).distinct(max_columns, MIN_KEPT))?
 }
 
 /// Like `label`, for a name that cannot be left out. With little room, it keeps fewer characters, or only its differing middle.
@@ -35,7 +31,7 @@ pub(crate) fn shorten<'a>(name: &str, others: impl IntoIterator<Item = &'a str>,
         return name.into();
     }
     let lookalikes = Lookalikes::new(name, others);
-    lookalikes.with_fewest_ellipses(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
+    lookalikes.distinct(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
 }
 
 /// Whether a label could stand for a name, with any text in place of each `…`.
@@ -72,14 +68,21 @@ impl<'a> Lookalikes<'a> {
         Self { name, overlaps: others.into_iter().filter(|other| *other != name).map(overlap).collect() }
     }
 
-    /// A distinct label that keeps `min_kept` characters, with one ellipsis or else with two.
-    fn with_fewest_ellipses(&self, max_columns: usize, min_kept: usize) -> Option<String> {
-        self.with_one_ellipsis(max_columns, min_kept).or_else(|| {
-            let labels = [self.differing_middle(max_columns)].into_iter().chain(self.middles_with_end(max_columns));
-            labels
-                .filter(|label| label.chars().filter(|character| *character != '…').count() >= min_kept)
-                .find(|label| !self.overlaps.iter().any(|other| could_be(label, other.name)))
-        })
+    /// A distinct label of whole words, or else of at least `min_kept` characters.
+    fn distinct(&self, max_columns: usize, min_kept: usize) -> Option<String> {
+        let others = || self.overlaps.iter().map(|other| other.name);
+        let is_distinct = |label: &str| !others().any(|other| could_be(label, other));
+        let is_legible = |label: &String| label.chars().filter(|character| *character != '…').count() >= min_kept;
+        let by_words = |words: Words| {
+            let start = || words.start_of_rarest(max_columns).filter(|label| is_distinct(label));
+            words.label(max_columns, &is_distinct).or_else(start)
+        };
+        Words::new(self.name, others())
+            .and_then(by_words)
+            .or_else(|| self.with_one_ellipsis(max_columns, min_kept))
+            .or_else(|| {
+                Some(self.differing_middle(max_columns)).filter(|label| is_legible(label) && is_distinct(label))
+            })
     }
 
     /// The first gap that fits, keeps `min_kept` characters and leaves the name distinct. Whole words are preferred.
@@ -131,20 +134,6 @@ impl<'a> Lookalikes<'a> {
             .any(|other| other.prefix >= start && other.suffix >= tail && other.name.len() >= start + tail)
     }
 
-    /// For each place where another name starts to differ, the text around it and the name's end.
-    fn middles_with_end(&self, max_columns: usize) -> impl Iterator<Item = String> {
-        let (name, room) = (self.name, max_columns.saturating_sub(2));
-        let end = tail_start(name, room / 2);
-        let differs = |(at, character): &(usize, char)| {
-            self.overlaps.iter().any(|other| (*at..at + character.len_utf8()).contains(&other.prefix))
-        };
-        name[..end].char_indices().filter(differs).filter_map(move |(at, _)| {
-            let start = tail_start(&name[..at], room / 4);
-            let middle = &name[start..][..head_end(&name[start..], room - room / 2)];
-            (start > 0 && start + middle.len() < end).then(|| format!("…{middle}…{}", &name[end..]))
-        })
-    }
-
     /// The text up to and after the place where the most similar name differs, between two ellipses.
     fn differing_middle(&self, max_columns: usize) -> String {
         let (name, room) = (self.name, max_columns.saturating_sub(2));
@@ -160,31 +149,11 @@ impl<'a> Lookalikes<'a> {
     }
 }
 
-/// The end of the longest beginning of a text that has at most `max_columns`.
-fn head_end(text: &str, max_columns: usize) -> usize {
-    let mut used = 0;
-    let overflows = |character: char| {
-        used += columns(character.encode_utf8(&mut [0; 4]));
-        used > max_columns
-    };
-    text.find(overflows).unwrap_or(text.len())
-}
-
-/// The start of the longest end of a text that has at most `max_columns`.
-fn tail_start(text: &str, max_columns: usize) -> usize {
-    let mut used = 0;
-    let fits = |character: char| {
-        used += columns(character.encode_utf8(&mut [0; 4]));
-        used <= max_columns
-    };
-    text.trim_end_matches(fits).len()
-}
-
 #[cfg(all(test, feature = "chart"))]
 mod tests {
     use alloc::{string::String, vec::Vec};
 
-    use super::{columns, could_be, excerpt, label, shorten};
+    use super::{columns, could_be, label, shorten};
 
     fn labels(names: &[&str], max_columns: usize) -> Vec<String> {
         names.iter().map(|name| label(name, names.iter().copied(), max_columns).unwrap_or_default()).collect()
@@ -195,14 +164,29 @@ mod tests {
         let name =
             |place, phase| alloc::format!("meter-reading/substation-hamburg-{place}/transformer-T14/phase-{phase}");
         let names = [name("nord", 'A'), name("nord", 'B'), name("sued", 'A'), name("sued", 'B')];
-        assert_eq!(shorten(&names[2], names.iter().map(|name| &**name), 24), "…burg-sued/t…T14/phase-A");
+        assert_eq!(shorten(&names[2], names.iter().map(|name| &**name), 24), "…sued…T14/phase-A");
+    }
+
+    #[test]
+    fn a_name_keeps_its_rarest_word_and_then_its_neighbours() {
+        let names = ["merchant-tokopedia-jakarta-selatan-prod", "merchant-traveloka-jakarta-selatan-prod", "eko"];
+        let expected = [
+            (9, "…tokoped…"),
+            (11, "…tokopedia…"),
+            (19, "…tokopedia-jakarta…"),
+            (20, "…tokopedia-jakarta…"),
+            (38, "…tokopedia-jakarta-selatan-prod"),
+        ];
+        for (max_columns, label) in expected {
+            assert_eq!(labels(&names, max_columns)[0], label);
+        }
     }
 
     #[test]
     fn what_all_names_share_goes_first() {
         let customers = ["prod.eu.customer.1042", "prod.eu.customer.77"];
         assert_eq!(labels(&customers, 15), ["…customer.1042", "…eu.customer.77"]);
-        assert_eq!(labels(&["birch.pine@example.org", "elm.fir@example.org"], 14), ["birch.pine…", "elm.fir@examp…"]);
+        assert_eq!(labels(&["birch.pine@example.org", "elm.fir@example.org"], 14), ["birch.pine…", "elm.fir…"]);
         assert_eq!(labels(&["sales.eu@example.com", "sales.us@example.com"], 9), ["sales.eu…", "sales.us…"]);
     }
 
@@ -217,9 +201,9 @@ mod tests {
     #[test]
     fn a_name_is_left_out_rather_than_cut_to_a_fragment() {
         assert_eq!(labels(&["willow", "oak", "shipments"], 5), ["", "oak", ""]);
-        let tenants = ["prod:tenant:acme:orders:open", "prod:tenant:zeta:orders:open"];
-        assert_eq!(labels(&tenants, 12), ["", ""]);
-        assert_eq!(tenants.map(|name| shorten(name, tenants, 12)), ["…nant:acme:…", "…nant:zeta:…"]);
+        let tenants = ["ProdTenantAcmeOrdersOpenNow", "ProdTenantZetaOrdersOpenNow"];
+        assert_eq!(labels(&tenants, 9), ["", ""]);
+        assert_eq!(tenants.map(|name| shorten(name, tenants, 9)), ["…antAcme…", "…antZeta…"]);
     }
 
     proptest::proptest! {
@@ -232,9 +216,8 @@ mod tests {
             for name in &names {
                 let short = shorten(name, names.iter().copied(), max_columns);
                 assert!(columns(&short) <= max_columns && could_be(&short, name), "{name} became {short}");
-                let labels = [label, excerpt].map(|shorten| shorten(name, names.iter().copied(), max_columns));
-                for label in labels.into_iter().flatten().filter(|label| label != name) {
-                    assert!(columns(&label) <= max_columns && label.chars().count() > 8, "{name} became {label}");
+                if let Some(label) = label(name, names.iter().copied(), max_columns).filter(|label| label != name) {
+                    assert!(columns(&label) <= max_columns && label.matches('…').count() <= 2, "{name} became {label}");
                     assert!(names.iter().all(|other| could_be(&label, other) == (other == name)), "{label}");
                 }
             }

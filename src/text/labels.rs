@@ -189,7 +189,7 @@ labels! {
     busiest_consumer = "busiestConsumer",
     /// The name of a line of a plan: `busiest partition`.
     busiest_partition = "busiestPartition",
-    /// The name of a plan's lower bound: `best possible`.
+    /// The name of a plan's lower bound: `lower bound`.
     best_possible = "bestPossible",
     /// The heading for values counted in records: `records`.
     records = "records",

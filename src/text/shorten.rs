@@ -45,6 +45,26 @@ pub fn truncate(text: &str, max_units: usize) -> String {
     text.chars().take_while(fits).chain(['…']).collect()
 }
 
+/// The end of the longest beginning of a text that has at most `max_columns`.
+pub(super) fn head_end(text: &str, max_columns: usize) -> usize {
+    let mut used = 0;
+    let overflows = |character: char| {
+        used += columns(character.encode_utf8(&mut [0; 4]));
+        used > max_columns
+    };
+    text.find(overflows).unwrap_or(text.len())
+}
+
+/// The start of the longest end of a text that has at most `max_columns`.
+pub(super) fn tail_start(text: &str, max_columns: usize) -> usize {
+    let mut used = 0;
+    let fits = |character: char| {
+        used += columns(character.encode_utf8(&mut [0; 4]));
+        used <= max_columns
+    };
+    text.trim_end_matches(fits).len()
+}
+
 /// East Asian characters and emoji take two columns. To be safe, so does everything else from U+2E80 up.
 const fn width(character: char) -> usize {
     if matches!(character, '\u{1100}'..='\u{115f}' | '\u{2e80}'..) { 2 } else { 1 }

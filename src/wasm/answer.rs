@@ -6,7 +6,10 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::say::{assumed, key_cards::KeyCard, sign, why::SaidWhy};
+use crate::{
+    report::Pick,
+    say::{assumed, key_cards::KeyCard, sign, why::SaidWhy},
+};
 
 #[wasm_bindgen]
 impl View {
@@ -27,18 +30,20 @@ impl View {
         assumed::line(&self.voice(language)).plain()
     }
 
-    /// The why strip for the line that is being typed, or else for the key with this id; `undefined` if the panel has none.
-    /// Its keys are whole unless `key_columns` is given.
+    /// The why strip for the line that is being typed, or else for the key with this id or a key of the `selection`; `undefined` if the
+    /// panel has none. Its keys are whole unless `key_columns` is given.
     pub fn why(
         &self,
         language: &Language,
         draft: &str,
         key: Option<u32>,
         key_columns: Option<usize>,
+        selection: Option<String>,
     ) -> Result<Option<Ts<SaidWhy>>, JsError> {
         if !self.report.has_why() {
             return Ok(None);
         }
+        let key = key.or_else(|| self.report.followed_key(Pick::from_id(&selection?).as_ref()));
         let (report, why) = match self.command.as_ref().filter(|_| draft.is_empty()) {
             Some(command) => (&command.report, command.report.why_of_first_keys(&command.scenario)),
             None => (&self.report, self.report.why(&self.scenario, draft.as_bytes(), key)),

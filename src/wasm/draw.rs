@@ -68,6 +68,10 @@ pub struct DrawOptions {
     /// Whether the previous view is dropped once the marks have arrived.
     #[tsify(optional)]
     pub traceless: Option<bool>,
+    /// Whether the previous view is the one before the user's last change.
+    #[serde(rename = "lastChange")]
+    #[tsify(optional)]
+    pub last_change: Option<bool>,
     /// Whether the chart is in a captioned figure.
     #[tsify(optional)]
     pub captioned: Option<bool>,
@@ -201,6 +205,10 @@ impl View {
         let redis = (chart == Drawing::Small(Chart::Slots)).then(|| self.redis_tab()).flatten();
         let before = match redis {
             Some(now) => self.redis_before.clone().filter(|before| !Rc::ptr_eq(before, now)),
+            None if options.last_change == Some(true) => {
+                let before = self.last_change.as_ref().map(|last| Rc::clone(&last.report));
+                before.filter(|before| before.change.is_some() == self.report.change.is_some())
+            }
             None => self.before.clone(),
         };
         let before = before.filter(|_| options.gone >= 0.0 && !is_concealed);

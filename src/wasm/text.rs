@@ -29,6 +29,18 @@ impl View {
         self.said(&self.voice(language).with_client_ids(&client_ids.unwrap_or_default()).in_page(), language)
     }
 
+    /// The sentence of `sayInPage`, with names of up to `columns`.
+    #[wasm_bindgen(js_name = widerSentence)]
+    pub fn wider_sentence(
+        &self,
+        language: &Language,
+        client_ids: Option<String>,
+        columns: usize,
+    ) -> Result<Ts<Sentence>, JsError> {
+        let voice = self.voice(language).with_client_ids(&client_ids.unwrap_or_default()).in_page();
+        voice.with_names_up_to(columns).sentence().into_ts().map_err(JsError::from)
+    }
+
     fn said(&self, voice: &Voice, language: &Language) -> Result<Ts<Said>, JsError> {
         let mut said = voice.all();
         if let Some(command) = &self.command {

@@ -226,7 +226,7 @@ test("a theme is chosen, or follows the system; an edited address changes the me
   await expect(sentence(page)).toContainText("key yang selaras");
 });
 
-for (const width of [360, 768, 1280]) {
+for (const width of [360, 768, 1280, 1920]) {
   test(`nothing moves while the page loads at ${width} pixels`, { tag: width === 1280 ? [] : "@full" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await page.addInitScript(() => {

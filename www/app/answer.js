@@ -4,9 +4,13 @@ import { valueOf } from '../base/fields.js';
 import { prefixesOf } from '../base/prefixes.js';
 import { settingsOf } from '../state/scenario.js';
 import { el, patch, setAttribute, setSign, setText } from '../ui/dom.js';
+import { plain } from '../ui/said.js';
 import { aboutSymbols } from './first-screen.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+
+/** The columns that a headline tries for its names, before it keeps the usual ones. */
+const NAME_COLUMNS = [160, 72, 60, 48, 40, 32];
 
 /** The key that the user typed into an example, while it is pinned. @param {Now} now */
 function typedKey({ state, typed, report: { keys, settings } }) {
@@ -15,8 +19,7 @@ function typedKey({ state, typed, report: { keys, settings } }) {
 }
 
 /** The sentence about a typed key becomes the headline. @param {Now} now */
-function sentenceOf(now) {
-  const { sentence } = now.said;
+function sentenceOf(now, sentence = now.said.sentence) {
   return (
     now.preview?.sentence ?? (typedKey(now) ? { ...sentence, lead: sentence.rest, rest: sentence.lead } : sentence)
   );
@@ -55,6 +58,8 @@ export class Answer {
   #sentence;
   /** The text and window width that were last fitted. */
   #fitted = '';
+  /** The last update, if its headline has a shortened name. @type {Now | null} */
+  #shortened = null;
   #origin = el('p', { class: 'origin' });
   #assumed = el('p', { class: 'assumed-line' });
   #verdict = el('div', { class: 'verdict', part: 'verdict' });
@@ -81,6 +86,8 @@ export class Answer {
     setSign(this.#verdict, signOf(now));
     setText(this.#assumed, now.assumedLine);
     this.#sentence.update(now, sentenceOf(now));
+    this.#shortened = !now.preview && plain(sentenceOf(now).lead).includes('…') ? now : null;
+    if (this.#shortened) this.#fitted = '';
     setAttribute(this.#sentence.explanation, 'data-intro', aboutSymbols(now).intro ?? null);
     patch(this.#origin, origin(now, this.#presets));
   }
@@ -92,6 +99,18 @@ export class Answer {
     if (wanted === this.#fitted || !element.offsetParent) return;
     this.#fitted = wanted;
     setAttribute(this.element, 'data-tight', false);
+    if (this.#shortened) this.#sentence.showLead(sentenceOf(this.#shortened).lead);
     setAttribute(this.element, 'data-tight', element.offsetHeight > parseFloat(getComputedStyle(element).minHeight));
+    if (this.#shortened) this.#widenNames(this.#shortened);
+  }
+
+  /** Gives the headline's names as many columns as need no further line. @param {Now} now */
+  #widenNames(now) {
+    const [sentence, height] = [this.#sentence, this.#sentence.lead.offsetHeight];
+    for (const columns of NAME_COLUMNS) {
+      sentence.showLead(sentenceOf(now, now.widerSentence(columns)).lead);
+      if (sentence.lead.offsetHeight <= height && sentence.lead.scrollWidth <= sentence.lead.clientWidth) return;
+    }
+    sentence.showLead(sentenceOf(now).lead);
   }
 }

@@ -22,6 +22,7 @@ import { Details } from './details.js';
 import { FirstScreen, PHONE_WIDTH } from './first-screen.js';
 import { Footer } from './footer.js';
 import { JoinControls } from './join-controls.js';
+import { LastChange } from './last-change.js';
 import { OtherClients } from './other-clients.js';
 import { PreviewBar } from './preview-bar.js';
 import { PreviewFix } from './preview-fix.js';
@@ -63,6 +64,7 @@ export class App {
   #addCandidate;
   #companions;
   #why;
+  #lastChange;
   #details;
   #footer;
   #previewFix;
@@ -112,6 +114,7 @@ export class App {
     this.#addCandidate = new AddCandidate(this.#imports, this.#candidates, signal);
     this.#companions = new Companions(context, openPanel);
     this.#why = new WhyStrip(context, openPanel);
+    this.#lastChange = new LastChange(context);
     this.#details = new Details(context, parts.legend.element, () => this.#refresh());
     this.#footer = new Footer(context, {
       refocus: () => this.#tabs.focus(),
@@ -151,7 +154,7 @@ export class App {
     this.#charts.append(this.#mainChart, ...cards, this.#companions.element, help);
     this.#settings.append(this.#previewBar.element, this.#topics.element, this.#controls.element);
     legend.list.after(this.#draftLegend);
-    legend.element.after(this.#addCandidate.element);
+    legend.element.after(this.#lastChange.element, this.#addCandidate.element);
     panes.more.append(this.#below, plan.results);
     panes.table.append(legend.measure.element, tables.element);
     const messages = [this.#imports.warnings, notice.element];
@@ -425,7 +428,7 @@ export class App {
   draw() {
     this.#showDraft();
     const { now } = this.#parts;
-    if (now) this.#why.update(now);
+    if (now) for (const part of [this.#why, this.#lastChange]) part.update(now);
     this.#answer.fit();
     this.#steadyChart.fit(now);
     this.#firstScreen.fit();

@@ -12,6 +12,7 @@ import { plain } from '../ui/said.js';
 import { Answer } from './answer.js';
 import { Companions } from './companions.js';
 import { PHONE_WIDTH } from './first-screen.js';
+import { LastChange } from './last-change.js';
 import { RedisPrefixes } from './redis-prefixes.js';
 import { Sidebar } from './sidebar.js';
 import { Tabs } from './tabs.js';
@@ -32,6 +33,7 @@ export class Playground {
   #prefixes;
   #companions;
   #why;
+  #lastChange;
   #foot;
   #view = el('section', { class: 'view', part: 'figure', role: 'tabpanel', id: freshId() });
   #charts = el('div', { class: 'charts', part: 'charts' });
@@ -66,6 +68,7 @@ export class Playground {
     this.#redis.masters.before(prefixes.reading, ...prefixes.issues);
     this.#companions = new Companions(context, openPanel);
     this.#why = new WhyStrip(context, openPanel);
+    this.#lastChange = new LastChange(context);
     this.#foot = new Foot(parts.tables.element.id, (isOpen) => this.#showTable(isOpen), reset, signal);
     this.#layOut();
     this.#entry.input.addEventListener('input', () => lines.clear(), { signal });
@@ -85,7 +88,7 @@ export class Playground {
       this.#table,
       this.#underChart,
     );
-    this.#underChart.append(legend.element, this.#assumed);
+    this.#underChart.append(legend.element, this.#lastChange.element, this.#assumed);
     const main = el('div', { class: 'main' }, this.#tabs.element, this.#view, this.#foot.element);
     // An article's landmarks are its own.
     for (const part of [this.#answer, this.#sidebar.keys, tables]) part.element.role = 'group';
@@ -155,7 +158,7 @@ export class Playground {
     const { now, area } = this.#parts;
     if (!now) return;
     this.#sidebar.keys.followInput(now);
-    this.#why.update(now);
+    for (const part of [this.#why, this.#lastChange]) part.update(now);
     this.#answer.fit();
     this.#placeMasters(now);
     area.draw();

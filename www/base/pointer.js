@@ -19,6 +19,8 @@ export class Pointer {
   held = null;
   /** The mark whose keys the page lists. It stays while one of them is pinned. @type {Pick | null} */
   selection = null;
+  /** Whether the user points at the sentence about the last change, or has focused it. */
+  isOnLastChange = false;
   #isInRedis = false;
 
   release() {

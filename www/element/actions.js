@@ -173,6 +173,12 @@ export function actionsOf(controller) {
       if (pick) controller.view?.announcer.say(session.describe(pick));
       loop.ask(DRAW);
     },
+    /** Draws the positions from before the last change, or stops doing so. @param {boolean} isShown */
+    showLastChange(isShown) {
+      if (isShown === pointer.isOnLastChange) return;
+      pointer.isOnLastChange = isShown;
+      loop.ask(DRAW);
+    },
     /** Draws the key of a line that is being typed. @param {string} line */
     draft(line) {
       store.draft = line;

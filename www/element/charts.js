@@ -14,9 +14,15 @@ import { Pairs } from './pairs.js';
  * @property {{isStopped: boolean, ask: (what: number) => void}} loop
  * @property {{isDark: boolean, forcedColours: import('./room.js').Room['forcedColours']}} room
  * @property {import('../base/pointer.js').Pointer} pointer
- * @property {{can: {keyList: boolean}, preview: import('../state/state.js').Preview | null, draft: string, scenario: import('../state/scenario.js').Scenario}} store
+ * @property {{can: {keyList: boolean, document: boolean}, preview: import('../state/state.js').Preview | null, draft: string, scenario: import('../state/scenario.js').Scenario}} store
  * @property {{typed: number[]}} evaluator
  */
+
+/** In the page, charts grow by up to a quarter between these sizes of the window, in CSS pixels. */
+const GROWTH = { most: 0.25, widths: [1600, 1900], heights: [720, 900] };
+
+/** @param {number} length @param {number[]} range */
+const fractionOf = (length, [from, to]) => Math.min(Math.max((length - from) / (to - from), 0), 1);
 
 export class Charts {
   #context;
@@ -42,14 +48,21 @@ export class Charts {
     return session.drawn;
   }
 
-  /** In pixels. @param {string} chart @param {number} width */
-  height(chart, width) {
+  /** CSS pixels for each pixel of a chart's layout. */
+  get #scale() {
+    if (!this.#context.store.can.document) return 1;
+    return 1 + GROWTH.most * Math.min(fractionOf(innerWidth, GROWTH.widths), fractionOf(innerHeight, GROWTH.heights));
+  }
+
+  /** In CSS pixels. @param {string} chart @param {number} cssWidth */
+  height(chart, cssWidth) {
     const { session, store } = this.#context;
+    const width = cssWidth / this.#scale;
     const engine = /** @type {import('../base/engine.js').Engine} */ (session.engine);
     const height = engine.chartHeight(this.#name(chart), width);
     const ofRows = chart === 'slots' && !session.isLost ? session.drawn?.slotsHeight(width) : undefined;
     // A figure has a documented height, while the page gives the rows what room it has.
-    return store.can.keyList ? (ofRows ?? height) : Math.min(ofRows ?? height, height);
+    return store.can.keyList ? Math.ceil((ofRows ?? height) * this.#scale) : Math.min(ofRows ?? height, height);
   }
 
   /**
@@ -61,14 +74,15 @@ export class Charts {
     const pinned = pointer.pinnedIn(session.report);
     const selected = keyOf(pointer.hovered) ?? keyOf(pinned);
     const hasStrip = said.charts.length > 0 && !preview;
-    const why = hasStrip ? session.view?.why(session.speech.language, store.draft, selected, keyColumns) : undefined;
+    const { language } = session.speech;
+    const why = hasStrip ? session.view?.why(language, store.draft, selected, keyColumns, pinned) : undefined;
     this.#explained = (pointer.hovered ?? pinned) === null ? (why?.key ?? undefined) : undefined;
     return why ?? null;
   }
 
   /** The mark at a position. @param {string} chart @param {number} x @param {number} y */
   hit(chart, x, y) {
-    return this.#view?.hit(this.#name(chart), x, y) ?? null;
+    return this.#view?.hit(this.#name(chart), x / this.#scale, y / this.#scale) ?? null;
   }
 
   /** The next mark in a direction. @param {string} chart @param {Pick | null} from @param {string} direction */
@@ -78,7 +92,7 @@ export class Charts {
 
   /** A mark's left, top, width and height. @param {string} chart @param {Pick} pick */
   bounds(chart, pick) {
-    return this.#view?.bounds(chart, pick) ?? [];
+    return Array.from(this.#view?.bounds(chart, pick) ?? [], (length) => length * this.#scale);
   }
 
   /** @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {Pick | null} focus */
@@ -89,8 +103,12 @@ export class Charts {
     if (!view || loop.isStopped) return loop.ask(view ? DRAW : WORK);
     const { gone, isKept } = session.before;
     const showsOneState = host.caption || ((this.#hasCompanions || chart === 'slots') && !isKept);
+    const scale = this.#scale;
     const hasEarlier = view.draw(this.#name(chart), canvas, {
-      ...size,
+      time: size.time,
+      width: size.width / scale,
+      height: size.height / scale,
+      ratio: size.ratio * scale,
       ...this.#look,
       ...this.#goal,
       ...this.#userKeys,
@@ -102,6 +120,7 @@ export class Charts {
       // Once the marks have arrived, their earlier positions go.
       gone: session.preview || (showsOneState && gone >= 1) ? -1 : gone,
       traceless: showsOneState,
+      ...(pointer.isOnLastChange && { lastChange: true, gone: 1, traceless: false }),
       clientIds: store.scenario.clientIds,
     });
     canvas.toggleAttribute('data-before', hasEarlier);

@@ -40,6 +40,7 @@ export const EARLY_STYLE = `
     --top: 16px; flex-wrap: wrap; white-space: nowrap; width: 271px; height: 66px;
     input { flex-basis: 100%; }
   }
+  .early[data-form='app'] { width: clamp(271px, 28cqw - 132px, 407px); }
   .early[data-form='playground'] ~ slot { --chart: 189px; margin-inline-start: 321px; }
 }
 @media print { .early { display: none; } }

@@ -11,6 +11,8 @@ import { AGAIN } from './loop.js';
 
 /** The fields that rename Redis keys, which then slide to their new slots. */
 const TAG_FIELDS = ['tags', 'redis.tags', 'redis.part', 'redis.families'];
+/** A topic's partition count or client. */
+const ROUTING_FIELD = /^(a|b|t\d+)(\.client)?$/;
 /** Whether the open chart animates a change: Load's bars and Mapping's lines do. @param {import('../base/engine.js').Report} report */
 function hasTravellingMarks(report) {
   const { panel, topics } = report.settings;
@@ -83,6 +85,7 @@ export class Evaluator {
   complete() {
     const { report } = this.#session;
     if (!report || this.#isStopped || this.#store.preview) return false;
+    if (this.#session.view && this.#session.view.lastChange(this.#session.speech.language) === undefined) return AGAIN;
     const { keys, alignment, load, consumers, redis, settings } = report;
     const isLate =
       (settings.panel === 'consumers' && consumers.strip.length === 0) ||
@@ -126,9 +129,17 @@ export class Evaluator {
     return isReady;
   }
 
-  /** Adds what the link does not say. @param {import('../base/engine.js').View} view */
-  #adjust(view) {
-    const store = this.#store;
+  /**
+   * Adds what the link does not say.
+   * @param {import('../base/engine.js').View} view @param {string[]} [changed] the fields that may have moved keys
+   */
+  #adjust(view, changed = []) {
+    const [store, previous] = [this.#store, this.#session.view];
+    const [field] = changed;
+    // A client can bring its key format with it.
+    const isOneControl = changed.every((one) => one === field || one === field.replace('.client', '.format'));
+    if (previous && store.can.keyList && !this.#isReplaced && isOneControl && (!field || ROUTING_FIELD.test(field)))
+      view.followChange(previous, field);
     this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
     if (store.can.keyList || store.lessonScale !== null) view.omitDefaultComparison();
     if (store.lessonScale !== null) view.setLoadScale(store.lessonScale);
@@ -138,13 +149,14 @@ export class Evaluator {
   #evaluate(listed) {
     const store = this.#store;
     const [asked, { data, detect }] = [store.asked(), store.scenario];
-    const moves = !this.#isReplaced && [...store.changed].some((field) => !STILL.includes(field));
+    const changed = [...store.changed].filter((field) => !STILL.includes(field));
+    const moves = !this.#isReplaced && changed.length > 0;
     const slides = moves && TAG_FIELDS.some((field) => store.changed.has(field));
     // Each toggle has its own slide, however soon it follows another change.
     if (slides) this.#session.before.settle();
     const motion = (/** @type {import('../base/engine.js').Report} */ report) =>
       !moves ? null : slides || hasTravellingMarks(report) ? 'travels' : 'moves';
-    const report = this.#session.evaluate(asked, data, listed, motion, (view) => this.#adjust(view));
+    const report = this.#session.evaluate(asked, data, listed, motion, (view) => this.#adjust(view, changed));
     const implied = detect ? this.#session.view?.editsForRecords(detect.side, detect.name) : undefined;
     store.dispatch({ type: 'settle', asked, report, implied, presets: store.presets });
     store.secureRecords(report, this.#session.view);

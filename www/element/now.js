@@ -23,6 +23,8 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {import('../state/state.js').State} state
  * @property {Report} report
  * @property {Said} said
+ * @property {(columns: number) => Said['sentence']} widerSentence the page's, with names of up to that many columns
+ * @property {() => string} lastChange what the last change of a count or client has moved; may be empty
  * @property {string} assumedLine in the full page, names the assumed values that count as given; elsewhere `said` does
  * @property {(key?: number) => string} sign the one before the headline, or before the sentence about a key; may be empty
  * @property {Preview | null} preview
@@ -78,6 +80,9 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     state: store.state,
     report,
     said,
+    widerSentence: (columns) =>
+      session.view?.widerSentence(session.speech.language, clientIds, columns) ?? said.sentence,
+    lastChange: () => session.view?.lastChange(session.speech.language) ?? '',
     assumedLine: store.can.keyList ? (session.preview ?? view).assumedLine(language) : '',
     sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),

@@ -55,6 +55,11 @@ export class Sentence {
     if (now.before !== null) fill(this.#before, [el('b', {}, now.words.text('before.title')), ' ', now.before]);
   }
 
+  /** Replaces the page's headline with another wording of it. @param {Now['said']['sentence']['lead']} lead */
+  showLead(lead) {
+    fill(this.#outcome, nodes(lead));
+  }
+
   /** A count in the text; `null` leaves another value as it is.  @param {string} field @param {Now} now */
   #count(field, now) {
     if (!COUNTS.includes(field)) return null;

@@ -59,6 +59,8 @@ export class KeyList {
   /** The number of characters that a key has room for. */
   #labelWidth = 24;
   #heads = el('p', { class: 'listhead', 'aria-hidden': 'true' }, el('span'));
+  /** What the places are, where the shares take the place of that heading. */
+  #caption = el('p', { class: 'listcaption', 'aria-hidden': 'true', hidden: true });
   #draftName = new NameCell();
   #draft = el('p', { class: 'draft-key', 'aria-hidden': 'true', hidden: true }, this.#draftName.element);
   #draftPlaces = new PlaceCells(this.#draft);
@@ -94,7 +96,8 @@ export class KeyList {
     this.#chip = button('selection-chip', 'clear-selection', () => this.#clearSelection(), signal);
     this.#list = new Listbox(context);
     this.#described = new DescribedList(context, () => this.#fallback.focus());
-    this.#view = el('div', { class: 'keyview' }, this.#heads, this.#draft, this.#list.element, this.#empty, this.#add);
+    const parts = [this.#caption, this.#heads, this.#draft, this.#list.element, this.#empty, this.#add];
+    this.#view = el('div', { class: 'keyview' }, ...parts);
     const header = el('header', {}, this.#chip, this.#title, this.#summary, this.#edit, this.#side);
     this.element = el('section', { class: 'keys', role: 'region' }, header, this.#view);
     this.#listen(signal);
@@ -258,7 +261,10 @@ export class KeyList {
     const measure = own ? hasShares && 'page.rows.share' : listing.isWeighted && 'keys.weight';
     const heads = showsPairs(own, now) ? [now.words.text('keys.slot')] : columns.heads;
     setAttribute(this.#view, 'data-prefixed', showsPairs(own, now));
-    this.#showHeads(listing, now, { ...columns, heads }, measure ? now.words.text(measure) : '');
+    const [above, caption] = hasShares ? [columns.caption, undefined] : [undefined, columns.caption];
+    setText(this.#caption, above ?? '');
+    setAttribute(this.#caption, 'hidden', !above);
+    this.#showHeads(listing, now, { ...columns, heads, caption }, measure ? now.words.text(measure) : '');
     setAttribute(this.#view, 'data-described', own !== null);
     setAttribute(this.#view, 'data-no-bars', !hasBars);
     this.#draft.hidden = !draft;

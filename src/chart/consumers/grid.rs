@@ -36,6 +36,7 @@ const ROOMY_COLUMN_WIDTH: f64 = 40.0;
 // The consumers' names and the bars, with words and without.
 const NAME_WIDTHS: [f64; 2] = [128.0, 58.0];
 const BAR_WIDTHS: [f64; 2] = [176.0, 76.0];
+const MAX_BAR_HEIGHT: f64 = 8.0;
 const BOX_SIZES: [f64; 2] = [13.0, 28.0];
 const GAP: f64 = 2.0;
 const PADDING: f64 = 6.0;
@@ -198,9 +199,11 @@ impl<'a> Grid<'a> {
             })
         };
         let Some(words) = [[labels.together(), labels.parted()], [""; 2]].into_iter().find(fits) else { return };
-        pen.text_left((left, HEADING_Y[1]), Font::LABEL, theme.ink3, heading);
+        for (line, y) in heading.rsplit('|').zip(HEADING_Y.into_iter().rev()) {
+            pen.text_left((left, y), Font::LABEL, theme.ink3, line);
+        }
         let most = counts.iter().map(|[together, split]| together + split).fold(1, u64::max) as f64;
-        let height = clamp(self.cell.height - LINE_HEIGHT - 2.0 * PADDING, GAP, LINE_HEIGHT);
+        let height = clamp(self.cell.height - LINE_HEIGHT - 2.0 * PADDING, GAP, MAX_BAR_HEIGHT);
         for (row, pair) in counts.iter().enumerate() {
             if *pair == [0; 2] {
                 pen.text_left((left, self.cell(row, 0).center_y()), Font::LABEL, theme.ink3, "0");

@@ -1,14 +1,13 @@
 //! The texts of one row of the Load chart. A name is inside its segment if it fits, and otherwise follows the bar.
 //!
-//! Positions are in CSS pixels from the start of the bar.
+//! The first name is the heaviest key's, and a lighter key's starts before its segment only while it is selected. Positions are in CSS pixels from
+//! the start of the bar.
 
 use alloc::{format, string::String, vec::Vec};
-use core::cmp::Reverse;
 
 use super::model::{Emphasis, Row, RowState, Segment, colors};
 use crate::{
     chart::{key_labels, number, pen::Pen, scene::Font, theme::Rgb},
-    order::OrderBy,
     report::{Report, load::hot::Tone},
     text::{distinct::MIN_COLUMNS, labels::fill, shorten::columns},
 };
@@ -38,35 +37,76 @@ pub(super) struct Labeller<'a> {
     pub report: &'a Report,
     /// Of the whole scale.
     pub width: f64,
-    /// Whether long names and counts appear only if the row is hot.
+    /// Whether a single key without a name goes uncounted.
     pub is_brief: bool,
 }
 
-/// A key, and the pixels at which its segment starts and ends.
-type Placed<'a> = (&'a Segment<'a>, [f64; 2]);
+/// A segment, with the pixels at which it starts and ends.
+#[derive(Clone, Copy)]
+struct Key<'a> {
+    segment: &'a Segment<'a>,
+    start: f64,
+    end: f64,
+    /// No key of the row is heavier.
+    is_heaviest: bool,
+    /// Unless it is `None`, the key is named even if its segment has no room.
+    urgency: Emphasis,
+}
 
 impl Labeller<'_> {
+    /// Where not all urgent names fit, the least urgent is only counted.
     pub fn labels(&self) -> Vec<Label> {
-        match self.lay_out(0) {
-            (labels, 0) => labels,
-            (_, covered) => self.lay_out(covered).0,
+        let mut keys = self.keys();
+        loop {
+            match self.lay_out(&keys, 0) {
+                Some((labels, 0)) => return labels,
+                Some((labels, covered)) => return self.lay_out(&keys, covered).map_or(labels, |(labels, _)| labels),
+                None => {
+                    let urgent = keys.iter_mut().rev().filter(|key| key.urgency > Emphasis::None);
+                    let Some(least) = urgent.min_by_key(|key| key.urgency) else { return Vec::new() };
+                    least.urgency = Emphasis::None;
+                }
+            }
         }
     }
 
-    /// The texts, and the number of keys that a name covers and no text counts. That many `covered` keys are counted after the name.
-    fn lay_out(&self, covered: u32) -> (Vec<Label>, u32) {
-        let placed = self.row.stacked().map(|(segment, ends)| (segment, ends.map(|end| (end * self.width).round())));
-        let (mut emphasized, mut others): (Vec<_>, Vec<_>) = placed.partition(|key| self.must_follow(*key));
-        emphasized.order_by_key(|(segment, _)| Reverse(segment.emphasis));
-        let (mut notes, mut named) = self.notes(&emphasized, &others, covered);
+    /// The heaviest key is urgent in a hot row, and wherever a lighter one is.
+    fn keys(&self) -> Vec<Key<'_>> {
+        let most = self.row.segments.first().map_or(0.0, |segment| segment.share);
+        let mut keys = Vec::new();
+        for (segment, ends) in self.row.stacked() {
+            let [start, end] = ends.map(|end| (end * self.width).round());
+            let urgency = if segment.name.is_some() { segment.emphasis } else { Emphasis::None };
+            keys.push(Key { segment, start, end, is_heaviest: segment.share >= most, urgency });
+        }
+        let needs_name = self.row.is_hot || self.row.emphasis() > Emphasis::None;
+        let leading = keys.iter_mut().rev().filter(|key| key.is_heaviest).max_by_key(|key| key.urgency);
+        if let Some(key) = leading.filter(|key| needs_name && key.segment.name.is_some()) {
+            key.urgency = key.urgency.max(Emphasis::Headline);
+        }
+        keys
+    }
+
+    /// The texts, and the number of keys that the urgent names leave no room to count. That many `covered` keys are counted after the last.
+    /// `None` if an urgent name has no place.
+    fn lay_out(&self, keys: &[Key], covered: u32) -> Option<(Vec<Label>, u32)> {
+        let fits = |key: &Key| self.inside(key, key.end).is_some();
+        let leads_inside = keys.iter().any(|key| key.is_heaviest && fits(key));
+        let (following, mut others): (Vec<Key>, Vec<Key>) =
+            keys.iter().partition(|key| key.urgency > Emphasis::None && !(leads_inside && fits(key)));
+        let (mut notes, mut named) = self.notes(&following, &others, covered)?;
         let limit = notes.first().map_or(self.width, |note| note.x - PADDING);
         let (mut labels, mut named_end) = (Vec::new(), 0.0);
-        others.retain(|&(segment, [start, end])| {
-            let Some(label) = self.inside(segment, [start, end.min(limit)]) else { return true };
+        others.retain(|key| {
+            let label = self.inside(key, key.end.min(limit)).filter(|_| key.is_heaviest || !labels.is_empty());
+            let Some(label) = label else { return true };
             labels.push(label);
-            (named, named_end) = (named + 1, end);
+            (named, named_end) = (named + 1, key.end);
             false
         });
+        if others.iter().any(|key| key.urgency > Emphasis::None) {
+            return None;
+        }
         let mut uncounted = 0;
         if self.row.state < RowState::Pinned && covered == 0 {
             let start = notes.last().map_or(0.0, |note| note.right() + 2.0 * GAP).max(self.bar_end());
@@ -75,13 +115,13 @@ impl Labeller<'_> {
             if rest.is_empty() {
                 rest.extend(self.count(unnamed, named > 0, [named_end, limit], start));
             }
-            if rest.is_empty() && notes.iter().any(|note| note.background.is_some()) {
+            if rest.is_empty() && !notes.is_empty() {
                 uncounted = unnamed;
             }
             notes.extend(rest);
         }
         labels.extend(notes);
-        (labels, uncounted)
+        Some((labels, uncounted))
     }
 
     fn bar_end(&self) -> f64 {
@@ -94,7 +134,7 @@ impl Labeller<'_> {
     }
 
     /// The name in the first of these widths in which it is legible, or else its distinctive middle in the largest.
-    fn fit_anyway(&self, segment: &Segment, widths: [f64; 3]) -> Option<String> {
+    fn fit_anyway(&self, segment: &Segment, widths: [f64; 2]) -> Option<String> {
         let legible =
             widths.into_iter().find_map(|room| Some(self.with_share(segment, self.fit(segment, room)?, room)));
         let room = font(segment).columns_in(widths.into_iter().fold(0.0, f64::max));
@@ -103,15 +143,11 @@ impl Labeller<'_> {
         })
     }
 
-    /// Whether a key must be named, and has more room outside its segment.
-    fn must_follow(&self, (segment, ends): Placed) -> bool {
-        segment.emphasis > Emphasis::None && self.inside(segment, ends).is_none()
-    }
-
-    fn inside(&self, segment: &Segment, [start, end]: [f64; 2]) -> Option<Label> {
+    /// A name in its segment, up to `end`. It is shortened only if there is no more room after the bar.
+    fn inside(&self, &Key { segment, start, .. }: &Key, end: f64) -> Option<Label> {
         let (font, room) = (font(segment), end - start - 2.0 * PADDING + 1.0);
         let is_whole = font.text_width(segment.name?) <= room;
-        let may_shorten = room >= self.width - self.bar_end() && (!self.is_brief || segment.emphasis > Emphasis::None);
+        let may_shorten = room >= self.width - self.bar_end();
         let name = (is_whole || may_shorten).then(|| self.fit(segment, room))??;
         let text = self.with_share(segment, name, room);
         let padding = (PADDING + (room - 1.0 - font.text_width(&text)) / 2.0).min(GAP);
@@ -126,32 +162,27 @@ impl Labeller<'_> {
         text.filter(|text| font(segment).text_width(text) <= room).unwrap_or(name)
     }
 
-    /// The emphasized names and a selected row's numbers, and how many of the row's keys those name. They cover the bar's end if they must.
-    fn notes(&self, keys: &[Placed], others: &[Placed], covered: u32) -> (Vec<Label>, u32) {
+    /// The urgent names and a selected row's numbers, and how many of the row's keys those name. They cover the bar's end if they must.
+    fn notes(&self, keys: &[Key], others: &[Key], covered: u32) -> Option<(Vec<Label>, u32)> {
         let (theme, labels, right) = (self.pen.theme, &self.pen.look.labels, self.width - 2.0 * PADDING);
         let after_bar = self.width - self.bar_end();
-        // An emphasized name in its segment keeps up to half of the row.
-        let name_end = |(segment, [start, end]): &Placed| {
-            let wanted = font(segment).text_width(segment.name.unwrap_or_default());
-            (start + wanted.min((self.width / 2.0).max(Font::STRONG_KEY.width(MIN_COLUMNS + 1))) + 2.0 * PADDING)
-                .min(*end)
+        // An urgent name in its segment keeps up to half of the row.
+        let name_end = |key: &Key| {
+            let wanted = font(key.segment).text_width(key.segment.name.unwrap_or_default());
+            let most = (self.width / 2.0).max(Font::STRONG_KEY.width(MIN_COLUMNS + 1));
+            (key.start + wanted.min(most) + 2.0 * PADDING).min(key.end)
         };
-        let room_beside = |least: Emphasis| {
-            right
-                - others.iter().filter(|(other, _)| other.emphasis >= least).map(name_end).fold(0.0, f64::max)
-                - PADDING
-        };
-        let spare = room_beside(Emphasis::Followed).max(after_bar);
+        let taken = others.iter().filter(|key| key.urgency > Emphasis::None).map(name_end).fold(0.0, f64::max);
+        let spare = (right - taken - PADDING).max(after_bar);
         let (mut notes, mut named, mut used) = (Vec::<Label>::new(), 0, 0.0);
-        for (position, (segment, _)) in keys.iter().enumerate() {
-            let part = |room: f64| (room - used) / (keys.len() - position) as f64;
-            let rooms = [part(after_bar), part(spare), room_beside(segment.emphasis) - used];
+        for (position, Key { segment, .. }) in keys.iter().enumerate() {
+            let rooms = [after_bar, spare].map(|room| (room - used) / (keys.len() - position) as f64);
             let count = (covered > 0 && position + 1 == keys.len())
                 .then(|| format!(" {}", fill(labels.more(), &number::count(covered, labels))));
             let fit = |suffix: &str| {
                 Some(self.fit_anyway(segment, rooms.map(|room| room - font(segment).text_width(suffix)))? + suffix)
             };
-            let Some(text) = count.and_then(|count| fit(&count)).or_else(|| fit("")) else { continue };
+            let text = count.and_then(|count| fit(&count)).or_else(|| fit(""))?;
             let color = if segment.tone == Tone::HotKey { theme.off } else { theme.ink };
             let label = Label { x: used, text, font: font(segment), color, background: None };
             used = label.right() + 2.0 * GAP;
@@ -176,7 +207,9 @@ impl Labeller<'_> {
                 (note.background, note.color) = (Some(if color == theme.ink { fill } else { pale }), theme.ink);
             }
         }
-        (notes, named)
+        let is_in_place =
+            |(key, note): (&Key, &Label)| note.x >= key.start || key.is_heaviest || key.urgency >= Emphasis::Selected;
+        keys.iter().zip(&notes).all(is_in_place).then_some((notes, named))
     }
 
     /// A selected row's numbers of keys and records, and then only the first.
@@ -198,19 +231,16 @@ impl Labeller<'_> {
     }
 
     /// The heaviest names that fit after the bar, and the number of the others. Only the first is shortened.
-    fn following(&self, keys: &[Placed], mut unnamed: u32, mut x: f64) -> Vec<Label> {
+    fn following(&self, keys: &[Key], mut unnamed: u32, mut x: f64) -> Vec<Label> {
         let (theme, labels) = (self.pen.theme, &self.pen.look.labels);
         let more = |count: u32| (count > 0).then(|| fill(labels.more(), &number::count(count, labels)));
         let mut names: Vec<Label> = Vec::new();
-        for (segment, _) in keys {
+        for Key { segment, .. } in keys {
             let room = self.width
                 - x
                 - more(unnamed.saturating_sub(1)).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text));
             let font = font(segment);
-            let is_wanted = |name: &str| {
-                (names.is_empty() || font.text_width(name) <= room)
-                    && !(self.is_brief && columns(name) > MIN_COLUMNS + 1)
-            };
+            let is_wanted = |name: &str| names.is_empty() || font.text_width(name) <= room;
             let Some(name) = segment.name.filter(|name| is_wanted(name)).and_then(|_| self.fit(segment, room)) else {
                 break;
             };

@@ -24,11 +24,11 @@ use crate::{
 /// A line of text, and the pointer at the mean.
 pub(super) const HEADER_HEIGHT: f64 = TEXT_LINE + POINTER_SIZE + 1.0;
 const POINTER_SIZE: f64 = 4.0;
-/// A narrower topic has no warning triangles, and long names only in hot rows.
+/// A narrower topic has no warning triangles, and counts a single key only in a hot row.
 const MIN_ROOMY_WIDTH: f64 = 250.0;
 const ICON_SIZE: f64 = 9.0;
 const BAR_FRACTION: f64 = 0.74;
-const MAX_BAR_HEIGHT: f64 = 48.0;
+const MAX_BAR_HEIGHT: f64 = 96.0;
 /// Thinner segments are not set apart, unless they are selected.
 const MIN_SEGMENT_WIDTH: f64 = 3.0;
 const MARK_STROKE: f64 = 2.0;

@@ -198,7 +198,7 @@ fn wrap(report: &Report, keys: &[&KeyRow], line_width: f64, max_lines: usize, ma
     let mut words = Vec::new();
     let (mut line, mut offset) = (0, 0.0);
     for key in keys {
-        let Some(text) = key_labels::excerpt(report, key_labels::in_topic(key, Side::A), max_columns) else { continue };
+        let Some(text) = key_labels::label(report, key_labels::in_topic(key, Side::A), max_columns) else { continue };
         let width = Font::KEY.text_width(&text);
         if offset > 0.0 && offset + width > line_width {
             (line, offset) = (line + 1, 0.0);

@@ -1,13 +1,12 @@
 //! The Matrix chart for few partitions: a grid with topic A's partitions as rows and topic B's as columns.
 //!
-//! Up to 40 keys, each has a mark, and either all have their names or none has. With more, a cell shows its only key or its number of
-//! keys. Lengths are in CSS pixels.
+//! Up to 40 keys, a cell has their [`Names`], or else a mark for each. With more, it shows its only key or its number of keys.
+//! Lengths are in CSS pixels.
 
 use alloc::{
     format,
     string::{String, ToString},
     vec,
-    vec::Vec,
 };
 
 use super::{
@@ -16,6 +15,7 @@ use super::{
         draw_tooltip,
     },
     marks,
+    names::Names,
 };
 use crate::{
     chart::{
@@ -130,8 +130,8 @@ fn pick(cell: &Cell) -> Pick {
     Pick::Pair { a: cell.a, b: cell.b }
 }
 
-/// Forced colours have no tints.
-pub(super) fn has_tinted_diagonal(pen: &Pen, report: &Report) -> bool {
+/// Otherwise the diagonal is outlined. Forced colours have no faint one.
+pub(super) fn has_diagonal_line(pen: &Pen, report: &Report) -> bool {
     report.has_key_marks() && pen.look.forced.is_none()
 }
 
@@ -144,15 +144,17 @@ fn draw_empty_grid(pen: &mut Pen, grid: &Grid, report: &Report) {
     for row in 0..grid.rows {
         for column in 0..grid.columns {
             let rect = grid.cell(row, column);
-            if row == column && has_tinted_diagonal(pen, report) {
-                pen.fill_rect(rect, marks::diagonal_tint(pen));
-            } else if row == column {
+            if row == column && !has_diagonal_line(pen, report) {
                 pen.fill_rect(rect, theme.surface);
                 pen.outline(rect, diagonal_stroke(pen), theme.on);
             } else {
                 pen.fill_rect(rect, theme.chrome);
             }
         }
+    }
+    if has_diagonal_line(pen, report) {
+        let last = grid.rows.min(grid.columns) - 1;
+        marks::draw_diagonal_line(pen, grid.cell(0, 0), grid.cell(last, last));
     }
 }
 
@@ -185,7 +187,7 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         pen.fill_rect(rect, background);
         if state.is_highlighted() {
             pen.outline(rect, HIGHLIGHT_STROKE, border);
-        } else if is_match && !has_tinted_diagonal(pen, report) {
+        } else if is_match && !has_diagonal_line(pen, report) {
             pen.outline(rect, diagonal_stroke(pen), border);
         } else if background == theme.surface {
             // In forced-colours mode the tints equal the chart's background, so only an outline shows the cell.
@@ -207,11 +209,12 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
 }
 
 fn draw_keys(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
-    let cells = report.alignment.cells.iter().map(|cell| (cell, grid.cell(cell.a, cell.b)));
-    let names = || cells.clone().map(|(cell, rect)| marks::names(report, cell, rect)).collect::<Option<Vec<_>>>();
-    match (!pen.is_small).then(names).flatten() {
-        Some(names) => names.iter().flatten().for_each(|name| name.draw(pen, states)),
-        None => cells.for_each(|(cell, rect)| marks::draw_countable(pen, cell, rect)),
+    for cell in &report.alignment.cells {
+        let rect = grid.cell(cell.a, cell.b);
+        match (!pen.is_small).then(|| Names::new(pen, report, cell, rect)).flatten() {
+            Some(names) => names.draw(pen, states),
+            None => marks::draw_countable(pen, cell, rect),
+        }
     }
 }
 

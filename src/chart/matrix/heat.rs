@@ -12,7 +12,7 @@
 use alloc::{format, string::String, vec, vec::Vec};
 
 use super::{
-    cells::has_tinted_diagonal,
+    cells::has_diagonal_line,
     labels::{
         COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_bracket, draw_letters, draw_titles,
         draw_tooltip,
@@ -195,20 +195,14 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     marks::draw_marked_keys(pen, report, states, plot.area, &|a, b| plot.tile(a, b));
 }
 
-/// A mark for each of a few keys, over a bitmap that has only the diagonal.
+/// A mark for each of a few keys, over an empty grid with its diagonal.
 fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
-    let (common, first) = (plot.rows.partitions.min(plot.columns.partitions), plot.tile(0, 0));
-    let is_tinted = has_tinted_diagonal(pen, report);
-    let mut colors = vec![pen.theme.chrome; (plot.rows.bins * plot.columns.bins) as usize];
-    for partition in (0..common).filter(|_| is_tinted) {
-        colors[plot.index(partition, partition)] = marks::diagonal_tint(pen);
-    }
-    pen.heat_map(plot.area, plot.columns.bins, colors, pen.theme.chrome);
-    if !is_tinted {
+    let last = plot.rows.partitions.min(plot.columns.partitions) - 1;
+    pen.fill_rect(plot.area, pen.theme.chrome);
+    if has_diagonal_line(pen, report) {
+        marks::draw_diagonal_line(pen, plot.tile(0, 0), plot.tile(last, last));
+    } else {
         draw_diagonal(pen, plot);
-    } else if first.width.min(first.height) < MIN_STAIR_SIZE {
-        let last = plot.tile(common - 1, common - 1);
-        pen.path(vec![(first.x, first.y), (last.right(), last.bottom())], MIN_STAIR_SIZE, marks::diagonal_tint(pen));
     }
     for cell in &report.alignment.cells {
         marks::draw_countable(pen, cell, plot.tile(cell.a, cell.b));

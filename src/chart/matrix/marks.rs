@@ -1,11 +1,8 @@
 //! Single keys in both layouts of the Matrix chart: a dot for a match, and a diamond for a mismatch. Lengths are in CSS pixels.
 
-use alloc::{string::String, vec::Vec};
-
 use crate::{
     chart::{
         geometry::{Point, Rect, clamp},
-        key_labels,
         marked::{MarkedKey, PILL_HEIGHT, Role},
         number,
         pen::Pen,
@@ -26,9 +23,10 @@ const MAX_RADIUS: f64 = 4.5;
 const DOT_SCALE: f64 = 0.75;
 /// More marks than this cannot be counted at a glance.
 const MAX_COUNTABLE: u32 = 6;
-const NAME_HEIGHT: f64 = 13.0;
+pub(super) const NAME_HEIGHT: f64 = 13.0;
 /// For the mark before a name.
-const NAME_INDENT: f64 = 10.0;
+pub(super) const NAME_INDENT: f64 = 10.0;
+const DIAGONAL_STROKE: f64 = 2.0;
 const HALO: f64 = 1.5;
 const RING_STROKE: f64 = 2.0;
 /// The minimum width and height of the ring around a selected key's cell.
@@ -44,49 +42,19 @@ fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rg
     }
 }
 
-/// The background of a cell on the diagonal that has no key.
-pub(super) fn diagonal_tint(pen: &Pen) -> Rgb {
-    pen.theme.on_tint.mix(pen.theme.on_mid, 0.4)
+/// A faint line through the cells from `first` to `last`, in which keys would match.
+pub(super) fn draw_diagonal_line(pen: &mut Pen, first: Rect, last: Rect) {
+    let stroke = if pen.is_small { 1.0 } else { DIAGONAL_STROKE };
+    pen.path([(first.x, first.y), (last.right(), last.bottom())].into(), stroke, pen.theme.on_mid);
+}
+
+/// The mark before a text that starts [`NAME_INDENT`] after `x`.
+pub(super) fn draw_bullet(pen: &mut Pen, cell: &Cell, (x, y): Point) {
+    draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, cell_color(pen, cell));
 }
 
 fn cell_color(pen: &Pen, cell: &Cell) -> Rgb {
     if cell.a == cell.b { pen.theme.on } else { pen.theme.off }
-}
-
-/// A key's mark and name, which start at `position`.
-pub(super) struct Named<'a> {
-    cell: &'a Cell,
-    id: u32,
-    position: Point,
-    text: String,
-}
-
-/// The keys of a cell, in as few columns as its height allows; `None` unless all are legible.
-pub(super) fn names<'a>(report: &Report, cell: &'a Cell, rect: Rect) -> Option<Vec<Named<'a>>> {
-    let keys: Vec<_> = report.keys.rows.iter().filter(|row| (row.a, row.b) == (Some(cell.a), Some(cell.b))).collect();
-    let lines = ((rect.height / NAME_HEIGHT) as usize).min(keys.len());
-    if lines == 0 || keys.len() as u64 != cell.keys {
-        return None;
-    }
-    let width = rect.width / keys.len().div_ceil(lines) as f64;
-    let room = Font::KEY.columns_in(width - NAME_INDENT);
-    let texts: Vec<_> =
-        keys.iter().map(|key| key_labels::label(report, key.key.as_deref()?, room)).collect::<Option<_>>()?;
-    let padding = ((width - NAME_INDENT - Font::KEY.width(number::max_columns(&texts))) / 2.0).min(MAX_RADIUS);
-    let named = keys.iter().zip(texts).enumerate().map(|(index, (key, text))| {
-        let y = rect.center_y() + NAME_HEIGHT * ((index % lines) as f64 + 0.5 - lines as f64 / 2.0);
-        Named { cell, id: key.id, position: (rect.x + width * (index / lines) as f64 + padding, y), text }
-    });
-    Some(named.collect())
-}
-
-impl Named<'_> {
-    pub fn draw(&self, pen: &mut Pen, states: &States) {
-        let Self { cell, id, position: (x, y), ref text } = *self;
-        let is_bold = states.is_typed(id) || states.is_explained(id) || states.key(id).is_highlighted();
-        draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, cell_color(pen, cell));
-        pen.text_left((x + NAME_INDENT, y), if is_bold { Font::STRONG_KEY } else { Font::KEY }, pen.theme.ink, text);
-    }
 }
 
 /// Draws a mark for each key of a cell. A full cell has one mark and its count, or else is filled.
@@ -105,7 +73,7 @@ pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect) {
     let is_full = radius < MIN_DRAFT_RADIUS || keys > MAX_COUNTABLE;
     if is_full && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
         let (x, y) = (rect.center_x() - width / 2.0, rect.center_y());
-        draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, color);
+        draw_bullet(pen, cell, (x, y));
         return pen.text_left((x + NAME_INDENT, y), Font::STRONG, pen.theme.ink, &count);
     }
     if radius < MIN_RADIUS {

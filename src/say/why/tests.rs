@@ -122,7 +122,7 @@ fn a_shortened_key_keeps_what_tells_it_from_the_listed_keys() {
     };
     let rows = [4821, 7305].map(|id| format!("production:eu-west:merchant:{id}:settlements:pending-review")).join(";");
     for fields in ["panel=mapping", "panel=redis&topics=1"] {
-        assert_eq!(shortened(&format!("{fields}&rows={rows}"), 20), ["…merchant:4821:sett…"], "{fields}");
+        assert_eq!(shortened(&format!("{fields}&rows={rows}"), 20), ["…4821:settlements…"], "{fields}");
     }
     assert_eq!(
         shortened("panel=redis&topics=1&rows=app:session:{u17}:cart;app:session:{u17}:name", 11),

@@ -104,9 +104,12 @@ pub(crate) fn with_decimal_point(line: &str) -> String {
     line.rsplit_once(',').map_or_else(|| line.into(), |(whole, fraction)| format!("{whole}.{fraction}"))
 }
 
-/// A pattern for many keys like this one: its UUID or last number varies, or else it gets a number.
+/// A pattern for many keys like this one: its UUID or last number varies, or else it gets a number. An IP address has none.
 pub(crate) fn pattern_like(key: &[u8]) -> Option<Pattern> {
     let key = str::from_utf8(key).ok().filter(|key| !key.is_empty() && matches!(Pattern::parse(key), Ok(None)))?;
+    if key.parse::<core::net::IpAddr>().is_ok() {
+        return None;
+    }
     let is_uuid = |bytes: &[u8]| {
         (0..)
             .zip(bytes)

@@ -17,7 +17,15 @@ const TOPIC_CHARACTER: f64 = 8.5;
 
 /// Names of 4 to 40 characters, which may share a beginning or an end.
 fn names(count: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Vec<String>> {
-    let forms = select(&["*", "shop_*", "*@example.org", "prod.eu.*.v1", "commerce.customer.profile.*"][..]);
+    let forms = [
+        "*",
+        "shop_*",
+        "*@example.org",
+        "prod.eu.*.v1",
+        "commerce.customer.profile.*",
+        "merchant-*-north-harbour-prod",
+    ];
+    let forms = select(forms.to_vec());
     (forms, 4..=40_usize, vec("[a-z]{4}([a-z0-9]{0,5}[.-][a-z0-9]{1,8}){0,4}", count)).prop_map(
         |(form, most, words)| {
             let most = most.min(41 - form.len());
@@ -25,6 +33,13 @@ fn names(count: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Vec<St
             names.collect::<BTreeSet<_>>().into_iter().collect()
         },
     )
+}
+
+/// The same, and up to five short names among them.
+fn mixed_names() -> impl Strategy<Value = Vec<String>> {
+    (names(2..=35), vec("[A-Z]{3,5}", 1..=5)).prop_flat_map(|(long, short)| {
+        Just(long.into_iter().chain(short).collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>()).prop_shuffle()
+    })
 }
 
 /// The names of keys in a chart, without a count such as ` +2`.
@@ -38,8 +53,47 @@ fn key_labels(chart: Chart, report: &Report, look: &Look) -> Vec<String> {
 
 fn assert_is_legible(label: &str, names: &[String]) {
     let readings = names.iter().filter(|name| could_be(label, name)).count();
-    let is_well_shortened = label.matches('…').count() == 1 && label.chars().count() > 8;
-    assert!(readings == 1 && (is_well_shortened || !label.contains('…')), "{label} among {names:?}");
+    assert!(readings == 1 && label.matches('…').count() <= 2, "{label} among {names:?}");
+}
+
+/// The first name of each bar is its heaviest key's, no name starts before its segment, and the hot key's bar has a name.
+fn assert_bars_name_their_heaviest_keys(report: &Report, look: &Look) {
+    let (drawn, hits) = (texts(Chart::LoadA, report, look), record(Chart::LoadA, report, look).1);
+    for partition in 0..report.settings.a.partitions {
+        let keys: Vec<_> = report.keys.rows.iter().filter(|row| row.a == Some(partition)).collect();
+        let bounds = hits.bounds(&Pick::Partition { topic: "a", partition, last: partition });
+        // A column has no names.
+        let Some([_, top, _, height]) = bounds.filter(|[.., width, _]| *width >= look.width - 1.0) else { continue };
+        let in_row = drawn.iter().filter(|(_, area)| (top..top + height).contains(&(area[1] + 1.0)));
+        let key_of = |text: &str| keys.iter().find(|row| could_be(text, row.key.as_deref().unwrap_or_default()));
+        let mut named: Vec<_> =
+            in_row.filter_map(|(text, area)| Some((area[0], key_of(text.split(' ').next()?)?))).collect();
+        named.sort_by(|one, other| one.0.total_cmp(&other.0));
+        let heaviest = keys.iter().map(|row| row.weight).fold(0.0, f64::max);
+        let is_hot = report.load.a.verdict == Some("hot-key") && report.load.a.busiest == Some(partition);
+        assert!(named.first().map_or(!is_hot, |(_, row)| row.weight >= heaviest), "partition {partition}: {drawn:?}");
+        for (x, row) in named {
+            let start = hits.bounds(&Pick::Key { id: row.id }).map_or(0.0, |[start, ..]| start);
+            assert!(x >= start, "{:?} is before its segment", row.key);
+        }
+    }
+}
+
+#[test]
+fn a_hot_bar_on_a_phone_names_its_heaviest_key() {
+    let rows = "merchant-tokopedia-jakarta-selatan-prod,9000;merchant-halodoc-jakarta-selatan-prod,1000;eko";
+    let report = reported(&format!("v1:origin=own&join=keyed&panel=load&rows={rows}"), None);
+    let labels = key_labels(Chart::Load, &report, &Told("height=300").look(Chart::Load, 358.0));
+    assert_eq!(labels.iter().filter(|label| *label == "…tokopedia…").count(), 2, "{labels:?}");
+}
+
+#[test]
+fn a_full_cell_names_its_heaviest_keys_and_counts_the_others() {
+    let rows: Vec<_> = (1..=30).map(|weight| format!("shop-{weight},{weight}")).collect();
+    let report = reported("v1:a=1&b=1", Some(&rows.join("\n")));
+    let drawn = texts(Chart::Matrix, &report, &Told("height=100").look(Chart::Matrix, 358.0));
+    let in_cell: Vec<_> = drawn.iter().map(|(text, _)| &**text).skip_while(|text| *text != "shop-30").collect();
+    assert_eq!(in_cell, ["shop-30", "shop-29", "shop-28", "shop-27", "+26"]);
 }
 
 /// The keys whose own mark has room for their whole name.
@@ -50,14 +104,14 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
         let length = KEY_CHARACTER * key.len() as f64 + 6.0;
         let has_room = match chart {
             Chart::Matrix => {
-                // All keys have names, or none has.
                 let has_cells = report.settings.a.partitions.max(report.settings.b.partitions) <= 24;
                 let fits = |row: &KeyRow| {
                     let [.., width, height] = hits.bounds(&Pick::Pair { a: row.a?, b: row.b? })?;
                     let keys = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b)).count();
                     Some(width >= KEY_CHARACTER * row.key.as_ref()?.len() as f64 + 10.0 && height >= 13.0 * keys as f64)
                 };
-                has_cells && rows.iter().all(|row| fits(row) == Some(true))
+                let mut in_cell = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b));
+                has_cells && in_cell.all(|row| fits(row) == Some(true))
             }
             Chart::LoadA => {
                 let [.., width, _] = hits.bounds(&Pick::Key { id: row.id })?;
@@ -93,21 +147,22 @@ proptest! {
 
     #[test]
     fn names_are_whole_or_legible_or_left_out(
-        (keys, topics) in (prop_oneof![names(1..=8), names(1..=40)], names(2..=2)),
+        (keys, topics) in (prop_oneof![names(1..=8), names(1..=40), mixed_names()], names(2..=2)),
         [a, b] in prop::array::uniform2(prop_oneof![1..=12_u32, 1..=64_u32]),
         (width, height) in (prop_oneof![Just(358_u32), 358..=1_500_u32], 260..=560_u32),
         heaviest in select(&[1, 50, 500][..]),
     ) {
         prop_assume!(topics.len() == 2);
         let topics: Vec<_> = topics.iter().map(|topic| topic.replace('@', "_")).collect();
-        let rows = format!("{},{heaviest}\n{}", keys[0], keys[1..].join("\n"));
+        let weight = |rank: usize| if rank == 0 { heaviest } else { 1 + usize::from(heaviest > 1) * (rank % 3) };
+        let rows: Vec<_> = keys.iter().enumerate().map(|(rank, key)| format!("{key},{}", weight(rank))).collect();
+        let rows = rows.join("\n");
         let link = format!("v1:origin=own&topics=2&join=keyed&a={a}&b={b}&a.name={}&b.name={}", topics[0], topics[1]);
         let report = reported(&link, Some(&rows));
         let look = Told(&format!("height={height}")).look(Chart::Mapping, width.into());
         for chart in [Chart::Mapping, Chart::Matrix, Chart::Load, Chart::LoadA] {
             prop_assert_eq!(check(chart, &report, &look), Ok(()), "{:?}", chart);
             let labels = key_labels(chart, &report, &look);
-            prop_assert!(chart != Chart::Matrix || [0, keys.len()].contains(&labels.len()), "{labels:?}");
             for label in &labels {
                 assert_is_legible(label, &keys);
             }
@@ -118,6 +173,7 @@ proptest! {
             let is_named = labels.iter().any(|label| could_be(label, &keys[0]));
             prop_assert!(is_named || !is_hot || chart == Chart::Matrix, "the hot key in {chart:?}: {labels:?}");
         }
+        assert_bars_name_their_heaviest_keys(&report, &look);
         let pins = [None, Some(Pick::Key { id: keys.len() as u32 - 1 }), Some(Pick::Partition { topic: "a", partition: a - 1, last: a - 1 })];
         for (pin, chart) in pins.into_iter().flat_map(|pin| [Chart::Load, Chart::LoadA, Chart::Matrix, Chart::Consumers].map(|chart| (pin, chart))) {
             let texts = texts(chart, &report, &Look { pin, ..look.clone() });

@@ -43,9 +43,12 @@ fn the_second_line_of_consumers_accounts_for_every_split_key() {
 
 #[test]
 fn the_plan_names_its_topic_and_says_why_smaller_counts_are_out() {
-    for (fields, reason) in [("", "Below 8, the join is broken"), ("join=none", "The topic cannot shrink below 6")] {
+    for (fields, reason, now) in [
+        ("", "Below 8, the join is broken", "now: 6"),
+        ("join=none", "The topic cannot shrink below 6", "now, recommended: 6"),
+    ] {
         let texts = written(Chart::Plan, &format!("v1:panel=plan&{fields}"), 692.0);
-        for text in [reason, "now: 6", "Busiest consumer’s share of market-updates"] {
+        for text in [reason, now, "Busiest consumer’s share of market-updates"] {
             assert!(texts.iter().any(|written| written == text), "{text}: {texts:?}");
         }
     }

@@ -100,7 +100,9 @@ fn assert_labels_differ(chart: Chart, report: &Report, look: &Look, case: &str) 
         picks_by_label.entry(text).or_default().push(pick);
     }
     for (label, picks) in picks_by_label {
-        let are_two_keys = matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
+        // A name with a count covers the keys that it counts.
+        let are_two_keys = !label.contains(" +")
+            && matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
         assert!(picks.len() <= 2 && !are_two_keys, "{chart:?}, {case}: {label} labels {picks:?}");
         let keys = report.keys.rows.iter().filter_map(|row| row.key.as_deref());
         let readings = keys.filter(|key| could_be(name_in(label), key)).count();

@@ -152,7 +152,7 @@ pub(super) fn lay_out<'a>(lanes: &mut Lanes, report: &'a Report, states: &States
     for line in &mut key_lines {
         for side in Side::BOTH.into_iter().filter(|&side| lanes.has_names[side]) {
             line.names[side] =
-                key_labels::excerpt(report, key_labels::in_topic(line.key, side), lanes.max_key_chars(side));
+                key_labels::label(report, key_labels::in_topic(line.key, side), lanes.max_key_chars(side));
         }
     }
     let mut overflows = Vec::new();
