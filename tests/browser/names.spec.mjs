@@ -10,6 +10,7 @@ const lastChange = (page) => page.locator('.last-change');
 const mainCanvas = (page) => page.locator('.main-chart canvas').filter({ visible: true }).first();
 
 test('a headline shortens a name only if it would need another line', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
   await open(page, LONG_KEYS, false);
   await expect(sentence(page)).toContainText('merchant-tokopedia-jakarta-selatan-prod has');
   await page.setViewportSize({ width: 390, height: 664 });
