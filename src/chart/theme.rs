@@ -80,6 +80,23 @@ pub struct Theme {
 const WHITE: Rgb = Rgb::new([0xff; 3]);
 
 impl Theme {
+    /// The same with greys for a match and a mismatch, where neither matters.
+    pub(super) const fn in_ink(self) -> Self {
+        let Self { surface, sunken, line, line2, ink, ink3, .. } = self;
+        let (text_on_on, text_on_off) = (surface, surface);
+        Self {
+            on: ink,
+            on_mid: line2,
+            on_tint: sunken,
+            off: ink3,
+            off_mid: line,
+            off_tint: sunken,
+            text_on_on,
+            text_on_off,
+            ..self
+        }
+    }
+
     /// The light theme.
     pub const LIGHT: Self = Self {
         surface: WHITE,

@@ -47,6 +47,8 @@ static CODE: Pattern = Pattern::new(
     | ^(?:diff\x20|@@\x20|\+\+\+\x20|---\x20)
     "#,
 );
+/// A key can have code after its namespace.
+static NAMESPACED: Pattern = Pattern::new(r"^[a-z][\w-]*:[\w-]+:[a-z][\w-]*:[^\s:]");
 static MARKDOWN: Pattern = Pattern::new(r"^(?:#{1,6} |[-*+>] |\d+\. )|`[^`]+`|\]\(\S+\)|\*\*\w|^\|.* \| ");
 /// Words that a question or statement has and a name does not.
 const CLAUSE_WORDS: &[&str] = &[
@@ -186,7 +188,7 @@ fn kind(line: &str) -> Option<TextKind> {
         Some(TextKind::Metrics)
     } else if LOG.is_match(line) {
         Some(TextKind::Log)
-    } else if CODE.is_match(line) && !is_sentence(line) || line.starts_with("//") {
+    } else if CODE.is_match(line) && !is_sentence(line) && !NAMESPACED.is_match(line) || line.starts_with("//") {
         Some(TextKind::Code)
     } else if is_sentence(line) || MARKDOWN.is_match(line) {
         Some(TextKind::Prose)

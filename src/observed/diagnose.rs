@@ -208,6 +208,8 @@ pub(crate) struct Context<'a> {
     pub sample: &'a dyn Fn(&ObservedTopic, u32) -> Option<Sample>,
     /// Whether the user has records of every partition of a topic that is not known to be empty.
     pub is_fully_sampled: &'a dyn Fn(&ObservedTopic) -> bool,
+    /// Whether the user has enough records of a topic, and none has a key.
+    pub is_keyless: &'a dyn Fn(&ObservedTopic) -> bool,
     /// The clients that certainly wrote the user's records.
     pub writers: &'a [String],
     /// The weight that the user's keys give each partition of a topic; empty without keys.
@@ -226,6 +228,7 @@ impl Default for Context<'_> {
             client: &|_| None,
             sample: &|_, _| None,
             is_fully_sampled: &|_| false,
+            is_keyless: &|_| false,
             writers: &[],
             computed: &|_| Vec::new(),
             tag: &|_| None,

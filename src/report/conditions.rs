@@ -5,7 +5,7 @@
 use alloc::{string::String, vec::Vec};
 
 pub(super) use crate::judge::join::Conditions;
-use crate::report::kind::CheckKind;
+use crate::report::{Report, kind::CheckKind};
 use crate::{
     cache::{Budget, Job, Resumable, Search},
     key::Format,
@@ -22,6 +22,13 @@ pub(super) fn is_needed(check: CheckKind, join: Join) -> bool {
         // Kafka Streams repartitions by the foreign key itself, so only topic B's partitioner matters.
         Join::ForeignKey => check == CheckKind::Partitioner,
         Join::None => false,
+    }
+}
+
+impl Report {
+    /// Whether the topics are joined in a way that does not need this check to pass.
+    pub(crate) fn join_ignores(&self, check: CheckKind) -> bool {
+        self.settings.is_joined() && !self.is_single() && !is_needed(check, self.settings.join_kind())
     }
 }
 

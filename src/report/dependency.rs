@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Report, kind::CheckKind};
+use super::{Report, conditions::is_needed, kind::CheckKind};
 use crate::{
     judge::join::by_counts,
     key::Format,
@@ -66,13 +66,17 @@ pub(super) fn routing(report: &Report, topics: &[TopicId], need: Need) -> Vec<De
 
 /// What decides whether a join of these topics works, besides the counts. `need` applies unless the join fails anyway.
 pub(super) fn join(report: &Report, topics: &[TopicId], need: Need) -> Vec<Dependency> {
-    let join = report.settings.join_kind();
+    join_of_kind(report, report.settings.join_kind(), topics, need)
+}
+
+/// The same for another kind of join than the scenario's.
+pub(super) fn join_of_kind(report: &Report, join: Join, topics: &[TopicId], need: Need) -> Vec<Dependency> {
     if join == Join::None {
         return routing(report, topics, Need::Detail);
     }
     let need = if join_fails_regardless(report) { need.min(Need::Fix) } else { need };
     let need_if = |is_decisive: bool| if is_decisive { need } else { Need::Detail };
-    let compares_bytes = join != Join::ForeignKey;
+    let compares_bytes = is_needed(CheckKind::Key, join);
     // The usual key format is only named. But a difference from a format that nobody gave would be a guess.
     let formats_differ = topics.iter().any(|topic| report.topic_summary(*topic).format != report.settings.a.format);
     let of_topic = |&topic: &TopicId| {

@@ -214,6 +214,8 @@ fn shared_sections(
         typed: Vec::new(),
         has_pending_key_check: false,
         has_cross_slot_error: scenario.observed.sources.iter().any(|source| source.kind == SourceKind::CrossSlot),
+        group_doubts: consumers::doubts::Doubts::of(placements, &topics, &load, &consumers)?,
+        missing_keys: scenario.missing_rows(),
         master_shares_as_typed: Vec::new(),
         #[cfg(feature = "chart")]
         counterpart: None,

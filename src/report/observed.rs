@@ -129,12 +129,18 @@ fn diagnose(scenario: &Scenario, producers_a: Option<&Found>) -> Diagnosis {
         writers: &producer_clients,
         sample: &partition_sample,
         is_fully_sampled: &is_fully_sampled,
+        is_keyless: &|topic| is_topic_a(topic) && is_keyless(records_a),
         computed: &load_from_keys,
         tag: &|slot| majority_hash_tag(scenario, slot),
         // The Redis masters, and whether the user gave their slot ranges.
         ..redis_cluster_context
     };
     Diagnosis::new(&scenario.observed, &context)
+}
+
+fn is_keyless(sampled: &Seen) -> bool {
+    let records: u64 = sampled.iter().map(|entry| u64::from(entry.records)).sum();
+    records >= MIN_SAMPLED_RECORDS && sampled.iter().all(|entry| entry.key.is_none())
 }
 
 /// Whether the user said that the topics are joined by key.

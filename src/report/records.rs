@@ -66,6 +66,9 @@ pub struct RecordsReport {
     /// Whether the new partition count of a resize is only the default, so that the user has described no resize.
     #[serde(skip)]
     pub(crate) is_count_suggested: bool,
+    /// Whether the user has chosen the kind of store, which otherwise follows from the join.
+    #[serde(skip)]
+    pub(crate) is_store_chosen: bool,
     /// The current position, from 0 to `steps`: the events up to and including this step have happened.
     ///
     /// See [`Replay::step`](crate::scenario::replay::Replay::step) for the default.

@@ -1,18 +1,19 @@
 //! What there is to add to a result that has no certain problem. The first reservation makes its sign grey and leads its text.
 
 use super::{
-    Overall, Report,
+    Answer, Origin, Overall, Report, Settings,
     fix::group::library_without_assignor,
     kind::{CheckKind, VerdictKind},
     load::{KeyCandidate, traits::Order},
-    panel::{self, consumers::ConsumersAnswer, load::LoadAnswer},
+    panel::{self, consumers::ConsumersAnswer, load::LoadAnswer, records::RecordsAnswer},
+    plan::{EPSILON, TARGET, lag::sum},
     weight,
 };
 use crate::{
     judge::balance::{HOT, is_somewhat_uneven},
     observed::diagnose::FindingPanel,
     partitioner::{Rule, catalog::resolve},
-    scenario::{Panel, Setting, TopicId, replay::Store},
+    scenario::{Join, Panel, Setting, TopicId, replay::Store},
     tone::Tone,
 };
 
@@ -22,6 +23,12 @@ const KEYLESS: f64 = 0.2;
 /// In order of precedence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Reservation {
+    /// The link could not hold this many keys, on which the result depends.
+    MissingKeys(u32),
+    /// The result is about a condition that this kind of join does not need.
+    NotNeeded,
+    /// One topic of a join with a global table has a salt, which the lookup may drop.
+    SaltedLookup,
     /// A key format rejects keys, which no load includes.
     SkippedKeys,
     /// The file reader rejected rows, of which one may be a hot key.
@@ -31,6 +38,8 @@ pub(crate) enum Reservation {
     MostlyKeyless(TopicId),
     UnevenPartitions(TopicId),
     UnevenConsumers,
+    /// This many consumers have at least twice the partitions of another.
+    DoubledPartitions(u32),
     /// A further topic places its keys unlike topics A and B, so their load says nothing about it.
     UncheckedTopic(TopicId),
     /// Consumers get unequal parts of the records without a fixed partition, which their load omits.
@@ -41,6 +50,8 @@ pub(crate) enum Reservation {
     SplitElsewhere,
     /// The producers' library, which the consumers are assumed to use, lacks the assignor.
     MissingAssignor,
+    /// The assignor is assumed, and that library has another default, which changes the result.
+    OtherDefault,
     /// A joined topic has records without a key. Topic A's are never stored, and topic B's miss.
     NullKeys,
     /// Keys match, but their topics are not co-partitioned.
@@ -49,6 +60,8 @@ pub(crate) enum Reservation {
     ObservedProblem,
     /// The recommended partition count rests on an assumed number of consumers.
     AssumedGroup,
+    /// The busiest consumer is above the target utilization of a stated capacity.
+    NoHeadroom,
     /// The recommended partition count leaves this many consumers without a partition of the topic.
     SpareConsumers(TopicId, u32),
     /// The consumers' capacity is compared with one topic's rate, but they read other topics too.
@@ -64,6 +77,9 @@ impl Report {
         if !is_computed {
             return None;
         }
+        if let Some(doubt) = self.about_missing_keys(panel).or_else(|| self.about_kind_of_join(panel)) {
+            return Some(doubt);
+        }
         if panel::computed_answer(self, panel).is_problem() {
             let hotter = self.load.hotter_topic().filter(|_| panel == Panel::Load && self.keys.distinct > 0)?;
             return self.load.topic(hotter).may_be_hot_by_skipping().then_some(Reservation::SkippedKeys);
@@ -77,9 +93,11 @@ impl Report {
         match panel {
             Panel::Load => skipped.or_else(|| self.about_load()),
             Panel::Consumers => match panel::consumers::answer(self) {
-                ConsumersAnswer::Balanced => {
-                    skipped.or_else(|| self.about_balance()).or_else(|| self.about_spread_records())
-                }
+                ConsumersAnswer::Balanced => skipped
+                    .or_else(|| self.about_balance())
+                    .or_else(|| self.about_partition_counts())
+                    .or_else(|| self.about_spread_records())
+                    .or_else(|| self.about_default_assignor()),
                 ConsumersAnswer::KeysTogether if has_join && is_clear => {
                     let differs = self.verdict.kind() == VerdictKind::TopicsDiffer;
                     self.reservation_about_match()
@@ -87,25 +105,46 @@ impl Report {
                         .or_else(|| self.about_join())
                         .or_else(|| self.about_library())
                 }
+                ConsumersAnswer::EqualPartitions if has_join && is_clear && !self.joins_null_keys() => {
+                    self.about_library()
+                }
                 _ => (is_clear && self.joins_null_keys()).then_some(Reservation::NullKeys),
             },
             Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Records
                 if panel == self.panel() && self.has_all_clear() =>
             {
-                self.about_join()
+                self.about_join().or_else(|| self.about_library().filter(|_| self.rests_on_group()))
             }
             Panel::Plan | Panel::Lag if is_clear && self.has_observed_problem() => {
                 skipped.or(Some(Reservation::ObservedProblem))
             }
-            Panel::Plan => skipped
-                .or_else(|| self.about_plan())
-                .or_else(|| self.about_spare_consumers().or_else(|| self.about_capacity()).filter(|_| is_clear)),
-            Panel::Lag => skipped.or_else(|| self.about_capacity().filter(|_| is_clear)),
+            Panel::Plan => skipped.or_else(|| self.about_plan()).or_else(|| {
+                let about_group = self.about_headroom().or_else(|| self.about_spare_consumers());
+                about_group.or_else(|| self.about_capacity()).filter(|_| is_clear)
+            }),
+            Panel::Lag => {
+                skipped.or_else(|| self.about_headroom().or_else(|| self.about_capacity()).filter(|_| is_clear))
+            }
             Panel::Change => {
                 let topic = self.settings.topic(TopicId::named(self.change.as_ref()?.of));
                 (is_clear && topic.salt > 0 && topic.salted == "hot").then_some(Reservation::OtherHotKeys)
             }
             _ => None,
+        }
+    }
+
+    /// Whether a reservation says that the panel's problem may be none.
+    pub(crate) fn doubts_problem(&self, panel: Panel) -> bool {
+        use Reservation::{MissingKeys, NotNeeded, SaltedLookup, SkippedKeys};
+        matches!(self.reservation(panel), Some(MissingKeys(_) | NotNeeded | SaltedLookup | SkippedKeys))
+    }
+
+    /// Whether a key with different partitions, or a lookup that misses, is shown as a problem.
+    pub(crate) fn marks_mismatches(&self, panel: Panel) -> bool {
+        match panel {
+            Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Consumers => !self.join_ignores(CheckKind::Count),
+            Panel::Records => self.about_kind_of_join(panel).is_none(),
+            _ => true,
         }
     }
 
@@ -126,6 +165,56 @@ impl Report {
             .filter(|_| {
                 candidate.has_hot_partition() != Some(true) || candidate.load.all_traffic().may_be_hot_by_skipping()
             })
+    }
+
+    /// Whether topics are co-partitioned, or a consumer is idle, does not depend on the keys.
+    fn about_missing_keys(&self, panel: Panel) -> Option<Reservation> {
+        let keys = self.missing_keys?;
+        let depends_on_keys = match panel {
+            Panel::Load | Panel::Plan | Panel::Lag | Panel::Change => true,
+            Panel::Redis => self.redis.command.standard || self.redis.command.text.is_empty(),
+            Panel::Consumers => !self.settings.is_joined() && self.consumers.idle == 0,
+            Panel::Records => self.records.as_ref().is_some_and(|records| records.resize.is_some()),
+            Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Producer => false,
+        };
+        let has_result = ![Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::computed_answer(self, panel));
+        (depends_on_keys && has_result).then_some(Reservation::MissingKeys(keys))
+    }
+
+    fn about_kind_of_join(&self, panel: Panel) -> Option<Reservation> {
+        if !self.join_ignores(CheckKind::Consumers) {
+            return None;
+        }
+        let is_lookup_chosen = self.records.as_ref().is_some_and(|records| records.is_store_chosen);
+        let misses = || panel::records::answer(self) == RecordsAnswer::LookupsMiss && !is_lookup_chosen;
+        match panel {
+            Panel::Consumers => {
+                matches!(panel::consumers::answer(self), ConsumersAnswer::KeysSplit | ConsumersAnswer::KeysTogether)
+                    .then_some(Reservation::NotNeeded)
+            }
+            Panel::Records if self.join_ignores(CheckKind::Key) => misses().then_some(Reservation::NotNeeded),
+            Panel::Records => (misses() && self.has_salted_lookup()).then_some(Reservation::SaltedLookup),
+            Panel::Mapping | Panel::Alignment | Panel::Trace => {
+                self.has_salted_lookup().then_some(Reservation::SaltedLookup)
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether a global table is joined, and the topics' keys differ only in that one has a salt.
+    pub(crate) fn has_salted_lookup(&self) -> bool {
+        let Settings { a, b, .. } = &self.settings;
+        self.settings.join_kind() == Join::Global
+            && self.verdict.kind() == VerdictKind::KeyDiffers
+            && (&a.key, a.format) == (&b.key, b.format)
+            && (a.salt > 1) != (b.salt > 1)
+    }
+
+    /// Whether a join's all-clear rests on the assignment: in a replay with a store per consumer, or once the user has described the group.
+    fn rests_on_group(&self) -> bool {
+        let is_described = self.settings.is_own && self.origin(Setting::Consumers) != Origin::Assumed;
+        self.settings.is_joined_by_key()
+            && self.records.as_ref().map_or(is_described, |records| records.store() == Store::Consumer)
     }
 
     fn about_load(&self) -> Option<Reservation> {
@@ -176,6 +265,33 @@ impl Report {
     fn about_library(&self) -> Option<Reservation> {
         (self.consumers.members > 1 && library_without_assignor(&self.settings).is_some())
             .then_some(Reservation::MissingAssignor)
+            .or_else(|| self.about_default_assignor())
+    }
+
+    fn about_default_assignor(&self) -> Option<Reservation> {
+        self.group_doubts.other_default.map(|_| Reservation::OtherDefault)
+    }
+
+    fn about_partition_counts(&self) -> Option<Reservation> {
+        let (group, [fewest, _]) = (self.group_doubts, self.consumers.partitions_each);
+        (fewest > 0 && group.doubled > 0 && !group.has_headroom)
+            .then_some(Reservation::DoubledPartitions(group.doubled))
+    }
+
+    fn about_headroom(&self) -> Option<Reservation> {
+        let is_tight = self.utilization()? > TARGET * (1.0 + EPSILON);
+        (is_tight && self.assumed_rates.is_empty()).then_some(Reservation::NoHeadroom)
+    }
+
+    /// The busiest consumer's share of its capacity: at the end of the lag model, or else with the recommended partition count.
+    pub(crate) fn utilization(&self) -> Option<f64> {
+        let plan = self.plan.as_ref()?;
+        let Some(phase) = plan.lag.as_ref().and_then(|lag| lag.phases.last()) else {
+            return plan.recommended.utilization;
+        };
+        Some(
+            phase.consumers.iter().map(|partitions| sum(&phase.rates, partitions)).fold(0.0, f64::max) / phase.capacity,
+        )
     }
 
     fn about_assignment(&self) -> Option<Reservation> {

@@ -68,7 +68,7 @@ impl Claims {
                 .any(|risk| matches!(risk, Risk::SaltOrder | Risk::KeyOrder | Risk::OldRecords)),
         });
         let (cards, fixes) = (cards.collect(), fixes.collect());
-        let is_orange = sign::of_result(&voice) == Sign::Problem;
+        let is_orange = matches!(sign::of_result(&voice), Sign::Problem | Sign::Mismatch);
         Some(Self { report, is_blue, is_orange, has_blue_key, is_yours_blue, ordered, cards, fixes })
     }
 }

@@ -126,7 +126,7 @@ fn placement(voice: &Voice, panel: Panel) -> Text {
     {
         let share = voice.percent(report.alignment.matching_traffic_share());
         voice.message_with("companion.traffic", &values![share = share])
-    } else if panel == Panel::Mapping || matching == compared {
+    } else if panel == Panel::Mapping || matching == compared || !report.marks_mismatches(panel) {
         voice.plural_message("companion.matching", &values![n = matching, m = compared], compared)
     } else {
         voice.plural_message("companion.misaligned", &values![n = compared - matching, m = compared], compared)

@@ -101,13 +101,15 @@ pub(super) fn describe(voice: &Voice, fix: &Fix) -> SaidFix {
         Text::join([benefit, Text::join(in_reading_order.iter().map(|caveat| caveat.text.clone()))]);
     let mut worst_first = in_reading_order;
     worst_first.order_by_key(|caveat| caveat.priority);
+    let main = Text::join(worst_first.iter().filter(|caveat| caveat.is_main).map(|caveat| caveat.text.clone()));
+    let others = worst_first.iter().filter(|caveat| !caveat.is_main).map(|caveat| &caveat.text);
     SaidFix {
         id: stable_id(voice, fix),
         title: scope::with_topics(voice, fix, message(title(voice, fix))),
         is_line: code_to_copy.is_some(),
         command: code_to_copy.or_else(|| instructions(voice, fix).map(message)).unwrap_or_default(),
         not: benefit_and_caveats.plain(),
-        risks: worst_first.iter().map(|caveat| caveat.text.plain()).collect(),
+        risks: [&main].into_iter().chain(others).filter(|text| !text.is_empty()).map(Text::plain).collect(),
         set: fix.edits.clone(),
         rank: fix.rank,
         precondition: (fix.command != DESCRIBE_TOPICS && fix.requirements().any(|kind| kind == Requirement::Drained))

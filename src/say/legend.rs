@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::Voice;
-use crate::choice::choice;
+use crate::{choice::choice, scenario::Panel};
 
 /// An entry of a chart's legend. Returned by [`Voice::legend`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -96,6 +96,14 @@ impl<'a> Legend<'a> {
     }
 
     pub fn finish(self) -> Vec<LegendEntry> {
+        let Voice { report, panel, .. } = *self.voice;
+        // Such a chart has neither colour.
+        if matches!(panel, Panel::Mapping | Panel::Alignment)
+            && !report.marks_mismatches(panel)
+            && report.observations().is_none()
+        {
+            return Self::new(self.voice).entry(Swatch::None, "legend.notNeeded").entries;
+        }
         self.entries
     }
 }

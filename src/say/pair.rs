@@ -49,7 +49,9 @@ pub(super) fn without_keys(voice: &Voice) -> Sentence {
             (voice.message("own.join.aligned"), join_caveat(voice).unwrap_or_else(|| voice.message("say.all.keyed")))
         }
         VerdictKind::SplitByConsumers => (voice.message("own.group.split"), split_by_assignor(voice)),
-        VerdictKind::NotNeeded => (voice.message("say.notNeeded"), why::not_needed(voice)),
+        VerdictKind::NotNeeded => {
+            (voice.message("say.notNeeded"), why::older_streams(voice).unwrap_or_else(|| why::not_needed(voice)))
+        }
         VerdictKind::BytesDiffer if depends_on_deserializer(voice.report) => {
             (voice.message("say.globalBytes"), causes(voice))
         }
@@ -350,8 +352,12 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
     if *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::AlignedByLuck)).answer && has_unused_salt(voice) {
         return Some(voice.plain_message("fix.removeSalt"));
     }
+    if voice.report.has_only_settings() && *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::Aligned)).answer
+    {
+        return Some(voice.plain_message("advice.aligned"));
+    }
     let has_failed_check = verdict.failed().next().is_some();
-    if !answer.is_problem() || !has_failed_check {
+    if !answer.is_problem() || !has_failed_check || voice.report.doubts_problem(voice.panel) {
         return None;
     }
     let only_assignment_fails = failed_conditions(voice).is_empty();

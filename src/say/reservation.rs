@@ -3,12 +3,12 @@
 use alloc::string::ToString;
 
 use super::{
-    Sentence, Text, Voice, conditional,
+    Sentence, Text, Voice, conditional, names,
     panel::{asks_for_input, headline_text, load},
 };
 use crate::{
     report::{Report, fix::group::library_without_assignor, load::traits::Order, reservation::Reservation},
-    scenario::{Panel, TopicId},
+    scenario::{Join, Panel, TopicId},
     tone::Tone,
 };
 
@@ -17,8 +17,14 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
     voice.message(match reservation {
         Reservation::KeyedByTime(_) => "reserved.time",
         Reservation::MostlyKeyless(_) => "reserved.keyless",
-        Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers => "reserved.uneven",
-        Reservation::SkippedKeys
+        Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers | Reservation::DoubledPartitions(_) => {
+            "reserved.uneven"
+        }
+        Reservation::NoHeadroom => "reserved.headroom",
+        Reservation::MissingKeys(_)
+        | Reservation::NotNeeded
+        | Reservation::OtherDefault
+        | Reservation::SkippedKeys
         | Reservation::RejectedRows
         | Reservation::UncheckedTopic(_)
         | Reservation::UncountedRecords
@@ -26,7 +32,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         | Reservation::ObservedProblem
         | Reservation::OtherHotKeys => "reserved.partly",
         Reservation::NullKeys => "reserved.nulls",
-        Reservation::SaltedJoin => "reserved.salted",
+        Reservation::SaltedJoin | Reservation::SaltedLookup => "reserved.salted",
         Reservation::SplitElsewhere => "reserved.split",
         Reservation::ByChance => "reserved.chance",
         Reservation::AssumedGroup => "reserved.group",
@@ -40,12 +46,37 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
     let (report, plain) = (voice.report, (headline_text(voice).headline)(voice));
     let Some(reservation) = report.reservation(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
     let about_pin = report.settings.pin.map(|_| plain.rest.clone());
+    let counts = plain.counts.clone();
+    let (lead, rest) = explain(voice, reservation, plain);
+    Sentence { counts, lead, rest: about_pin.unwrap_or(rest) }
+}
+
+/// The lead and the explanation that replace those of the `plain` headline.
+fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, Text) {
+    let report = voice.report;
     let about = |id, topic, share: Option<f64>| {
         let values =
             values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
         load::candidates::under_key_column(voice, voice.message_with(id, &values))
     };
-    let (lead, rest) = match reservation {
+    let both = |lead, rest| (voice.message(lead), voice.message(rest));
+    match reservation {
+        Reservation::MissingKeys(keys) => {
+            (voice.message_with("reserved.missing.lead", &values![n = keys]), voice.message("reserved.missing.rest"))
+        }
+        Reservation::NotNeeded if report.settings.join_kind() == Join::Global => {
+            both("reserved.global.lead", "reserved.notNeeded.rest")
+        }
+        Reservation::NotNeeded => both("reserved.foreignKey.lead", "reserved.notNeeded.rest"),
+        Reservation::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
+        Reservation::DoubledPartitions(n) => {
+            (voice.count_if_any("reserved.doubled", n), Text::join([plain.lead, plain.rest]))
+        }
+        Reservation::OtherDefault => other_default(voice),
+        Reservation::NoHeadroom => {
+            let values = values![share = voice.percent(report.utilization())];
+            (voice.message_with("reserved.headroom.lead", &values), Text::join([plain.lead, plain.rest]))
+        }
         Reservation::KeyedByTime(topic) => {
             let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
             let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
@@ -75,7 +106,11 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             let is_measured = report.answer.severity() == Tone::Good;
             (voice.message("reserved.rejected"), if is_measured { plain.lead } else { plain.rest })
         }
-        Reservation::NullKeys => (voice.message("reserved.nulls.lead"), Text::join([null_keys(voice), plain.lead])),
+        Reservation::NullKeys => {
+            let may_look_up = report.settings.join_kind() == Join::Global;
+            let lead = if may_look_up { "reserved.nulls.global" } else { "reserved.nulls.lead" };
+            (voice.message(lead), Text::join([null_keys(voice), plain.lead]))
+        }
         Reservation::MissingAssignor => {
             let values = values![library = library_without_assignor(&report.settings).unwrap_or_default()];
             (
@@ -87,15 +122,13 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             let name = voice.shorten(report.topic_summary(topic).name);
             (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
         }
-        Reservation::UncountedRecords => {
-            (voice.message("reserved.uncounted"), voice.message("reserved.uncounted.rest"))
-        }
+        Reservation::UncountedRecords => both("reserved.uncounted", "reserved.uncounted.rest"),
         Reservation::SaltedJoin => {
             let is_unused = report.settings.a.salted == "hot" && report.keys.distinct > 0 && !report.has_salted_keys();
             let rest = if is_unused { "reserved.salted.unused" } else { "caveat.salt" };
             (voice.message("reserved.salted.lead"), voice.message(rest))
         }
-        Reservation::SplitElsewhere => (voice.message("reserved.split.lead"), voice.message("reserved.split.rest")),
+        Reservation::SplitElsewhere => both("reserved.split.lead", "reserved.split.rest"),
         Reservation::ObservedProblem => (
             voice.message("reserved.observed.lead"),
             conditional::under(voice, voice.message("reserved.observed.rest"), &plain.lead),
@@ -114,8 +147,15 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
             (conditional::under(voice, group, &plain.lead), plain.rest)
         }
-    };
-    Sentence { counts: plain.counts, lead, rest: about_pin.unwrap_or(rest) }
+    }
+}
+
+/// The library's default assignor, and the assumed one.
+fn other_default(voice: &Voice) -> (Text, Text) {
+    let Some(default) = voice.report.group_doubts.other_default else { return Default::default() };
+    let assumed = names::assignor_name(voice.report.settings.assignor, &voice.words);
+    let values = values![library = default.client, default = default.name, assumed = assumed];
+    (voice.message_with("reserved.default.lead", &values), voice.message_with("reserved.default.rest", &values))
 }
 
 /// The share of the null keys in each joined topic, and what becomes of them.
@@ -124,6 +164,7 @@ fn null_keys(voice: &Voice) -> Text {
     let [a, b] = TopicId::PAIR.map(|topic| voice.topic_name(voice.report.settings.topic(topic)));
     let id = match shares {
         [_, 0.0] => "reserved.nulls.stored",
+        [0.0, _] if voice.report.settings.join_kind() == Join::Global => "reserved.nulls.stream",
         [0.0, _] => "reserved.nulls.lookups",
         _ => "reserved.nulls.both",
     };
@@ -199,6 +240,25 @@ mod tests {
             ("topics=2&a=8&b=1&patterns=k-<1..900>&rate=4000&capacity=900&members=8&panel=plan", "Counting only"),
             (&format!("{hot_group}&panel=plan"), "The cluster output shows a problem"),
             (&format!("{hot_group}&panel=lag"), "The cluster output shows a problem"),
+            ("a=12&data=7168&rate=9000&capacity=1200&members=12&panel=lag", "The link lacks its 7,168 keys"),
+            ("topics=2&a=24&b=3&join=global&patterns=sku-<1..800>&panel=consumers", "Every instance reads the whole"),
+            ("topics=2&a=24&b=3&join=foreign-key&patterns=sku-<1..800>&panel=records", "Kafka Streams routes each"),
+            ("topics=2&b=6&join=global&rows=acme,70;b,5&b.salt=4&panel=records", "The join works if the lookup drops"),
+            (
+                "topics=2&b=6&join=global&rows=acme&b.null=20&panel=mapping",
+                "Records without a key miss the join, unless",
+            ),
+            ("a=12&patterns=shp-<1..5000>&members=8&panel=consumers", "4 consumers have at least twice the partitions"),
+            ("a=1&patterns=k-<1..900>&rate=900&capacity=1000&members=1&panel=lag", "The busiest consumer uses 90%"),
+            ("a=1&patterns=k-<1..900>&rate=900&capacity=1000&members=1&panel=plan", "The busiest consumer uses 90%"),
+            (
+                "topics=2&b=6&join=keyed&rows=x&a.client=kafkajs-2&b.client=kafkajs-2&members=4&panel=records",
+                "KafkaJS does not have",
+            ),
+            (
+                "topics=2&b=6&join=keyed&rows=x&a.client=aiokafka&b.client=aiokafka&members=4&panel=consumers",
+                "The default of aiokafka, RoundRobinPartitionAssignor,",
+            ),
             ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {
             let (sign, headline, line) = answer(fields);
@@ -234,7 +294,8 @@ mod tests {
             ("a=2&patterns=2026-01-31T08:<00..59>:<00..59>Z", "equally busy"),
             ("a=2&patterns=user-<1..900>&a.salt=4", "salted keys lose their order"),
             ("rows=x,9;y,5&a.client=kafka-go", "lose their order"),
-            ("a=3&patterns=user-<1..9000>&panel=consumers&members=2", "No consumer gets more"),
+            ("a=5&patterns=user-<1..9000>&panel=consumers&members=2", "No consumer gets more"),
+            ("a=3&patterns=user-<1..9000>&panel=consumers&members=2&rate=900&capacity=900", "No consumer gets more"),
             ("topics=2&a=2&b=2&join=keyed&rows=BBCA,71;TLKM,29&panel=mapping", "have matching partitions"),
         ] {
             let (sign, headline, _) = answer(fields);

@@ -11,7 +11,8 @@ pub(super) fn of_result(voice: &Voice) -> Sign {
     let report = voice.report;
     match panel::signed(report, voice.panel).sign {
         _ if is_suggested_resize(voice) => Sign::Undecided,
-        Sign::Clear | Sign::Problem if report.reservation(voice.panel).is_some() => Sign::Reserved,
+        Sign::Clear if report.reservation(voice.panel).is_some() => Sign::Reserved,
+        Sign::Mismatch | Sign::Problem if report.doubts_problem(voice.panel) => Sign::Reserved,
         Sign::Clear if report.has_open_all_clear() => Sign::Open,
         Sign::Mismatch | Sign::Problem if traced_key_matches(voice) => Sign::Reserved,
         Sign::Reserved if names_outliers(voice) => Sign::Mismatch,
@@ -24,6 +25,7 @@ pub(super) fn of_key(voice: &Voice, matches: Option<bool>) -> Sign {
     match (matches, of_result(voice)) {
         (None, _) => Sign::None,
         (_, Sign::Undecided) => Sign::Undecided,
+        (Some(false), _) if !voice.report.marks_mismatches(voice.panel) => Sign::Reserved,
         (Some(false), _) => Sign::Mismatch,
         // A slot is never grey because of load.
         (Some(true), Sign::Problem) if voice.panel == Panel::Redis => Sign::Clear,
@@ -46,7 +48,7 @@ pub(crate) fn of_headline(voice: &Voice, key: Option<u32>) -> Sign {
         match records.event(records.step).and_then(|event| event.outcome) {
             Some(EventOutcome::Hit | EventOutcome::Newest) => of_key(voice, Some(true)),
             Some(EventOutcome::Luck) => Sign::Reserved,
-            Some(EventOutcome::Miss | EventOutcome::Stale) => Sign::Mismatch,
+            Some(EventOutcome::Miss | EventOutcome::Stale) => of_key(voice, Some(false)),
             None => Sign::None,
         }
     } else {

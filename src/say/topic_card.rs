@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 
 use serde::Serialize;
 
-use super::{Text, Voice, names, pair};
+use super::{Text, Voice, conditional, names, pair};
 use crate::report::{
     dependency::is_decided,
     is_computed,
@@ -71,8 +71,9 @@ fn from_settings(voice: &Voice, is_certain: bool) -> (Text, Option<bool>) {
     let are_simulated = voice.topics().all(|topic| is_computed(&topic.settings.client));
     let is_known =
         |check: &CheckKind| is_decided(report, *check) && (are_simulated || *check != CheckKind::Partitioner);
-    match (failed.iter().copied().find(is_known), failed.first()) {
-        (Some(check), _) => (difference(voice, check), Some(false)),
+    let known = failed.iter().copied().filter(is_known).map(|check| difference(voice, check));
+    match (known.reduce(|first, next| conditional::continued(voice, first, ", ", &next)), failed.first()) {
+        (Some(causes), _) => (causes, Some(false)),
         (None, Some(CheckKind::Partitioner)) if !are_simulated => (voice.message("topics.card.undecided"), None),
         (None, Some(check)) => {
             (voice.message_with("assumed.marked", &values![value = difference(voice, *check)]), None)

@@ -83,7 +83,8 @@ fn details(voice: &Voice, pair: Sentence) -> Vec<Text> {
     let outlier = voice.report.outliers().find(|topic| is_shown(topic, TopicId::B));
     let reference = topics.iter().find(|topic| !topic.is_outlier() && is_shown(topic, TopicId::A));
     let compared = outlier.or_else(|| voice.report.outliers().next()).zip(reference.or(topics.first()));
-    let mut details = compared.map(|(outlier, reference)| differences(voice, outlier, reference)).unwrap_or_default();
+    let causes = compared.map(|(outlier, reference)| Text::join(differences(voice, outlier, reference)));
+    let mut details = Vec::from_iter(causes.filter(|causes| !causes.is_empty()));
     let is_elsewhere = verdict.kind() == VerdictKind::TopicsDiffer;
     // Otherwise topics A and B match only for their assumed clients.
     if !is_elsewhere || is_decided(voice.report, CheckKind::Partitioner) {

@@ -22,6 +22,8 @@ pub(super) struct Later {
     pub description: Description,
     /// See [`Scenario::has_rejected_rows`].
     pub has_rejected_rows: bool,
+    /// See [`Scenario::missing_rows`].
+    pub missing_rows: Option<u32>,
     /// See [`Scenario::compares_columns`].
     pub compares_columns: bool,
     /// See [`Scenario::take_as_given`]. Links do not have it.
@@ -29,6 +31,13 @@ pub(super) struct Later {
 }
 
 impl Scenario {
+    /// The number of rows that did not fit in the link and were not passed with it. The link keeps that until it has other keys.
+    pub(crate) fn missing_rows(&self) -> Option<u32> {
+        let data = self.literal_data();
+        let has_stand_in = || self.drawn.is_none() && (data.is_empty() || *data == Self::default().data);
+        self.later().missing_rows.filter(|_| has_stand_in())
+    }
+
     pub(super) const fn later(&self) -> &Later {
         &self.trace.later
     }

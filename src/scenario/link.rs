@@ -254,6 +254,7 @@ fn try_read_fields<'a>(
     } else if let Some(count) = absent {
         issue::record(&mut issues, "rows", "rows-not-in-link", count, "");
         scenario.later_mut().has_rejected_rows = false;
+        scenario.later_mut().missing_rows = count.parse().ok();
     }
     observed.finish(&mut scenario, &mut issues);
     if !scenario.is_own {

@@ -154,7 +154,7 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
   await expect(sentence(page)).toContainText("3 of 9 consumers are idle, although there are 12 partitions.");
-  await expect(page.locator('.view [data-field="joined"]')).toBeHidden();
+  await expect(page.locator('.view [data-field="joined"]')).not.toBeChecked();
   await disclose(page, "checks");
   await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);
   await expect(page.locator(".keyview")).not.toContainText("different consumers");

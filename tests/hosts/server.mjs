@@ -3,7 +3,7 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { createServer } from "node:http";
-import { join, normalize } from "node:path";
+import { join, posix } from "node:path";
 
 const TYPES = {
   css: "text/css",
@@ -24,7 +24,7 @@ const TYPES = {
  */
 export async function serve(folder, { charset, headers = {}, page, hold } = {}) {
   const server = createServer(async ({ url }, answer) => {
-    const path = normalize(decodeURIComponent(new URL(url, "http://localhost").pathname));
+    const path = posix.normalize(decodeURIComponent(new URL(url, "http://localhost").pathname));
     await hold?.(path);
     if (page && path === "/page.html")
       return answer.writeHead(200, { "content-type": TYPES.html }).end(`<!doctype html><title>A page</title><link rel="icon" href="data:,">${page}`);

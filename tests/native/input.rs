@@ -210,7 +210,7 @@ fn groups_beyond_the_limit_are_reported_and_the_most_lagging_stay() {
         assert_eq!((&report.issues[..], &*observed.group), (&[][..], &*format!("g{}", groups - 1)));
         // Whichever group is selected.
         let other = open(&format!("{fields}&observed.group={}", observed.groups[0]));
-        let dropped = format!("{} of {groups} groups exceed", groups - observed.groups.len());
+        let dropped = format!("{} of {groups} groups were not diagnosed", groups - observed.groups.len());
         assert!(said(&other, &Words::of(Lang::En)).contains(&dropped) && other.answer.id != "healthy");
     }
 }

@@ -77,7 +77,7 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("Columns kept as candidate keys", "src/scenario/table.rs", "MAX_COLUMNS"),
     ("Workbook, uncompressed", "workbook/src/limits.rs", "ARCHIVE_BYTES"),
     ("Text in a sheet", "workbook/src/limits.rs", "CSV_BYTES"),
-    ("Cells in a sheet", "workbook/src/limits.rs", "CELLS"),
+    ("A sheet, uncompressed", "workbook/src/limits.rs", "SHEET_BYTES"),
     ("Cluster output, per input", "src/input.rs", "MAX_BYTES"),
     ("Groups or snapshots in it", "src/input/limit.rs", "MAX_SOURCES"),
     ("Partitions per topic in it", "src/observed/source.rs", "MAX_COUNT"),

@@ -15,6 +15,7 @@ use generate::{Case, YOURS};
 use simulator::{COLUMNS, Cluster, Delivery, Row, busiest, skew};
 
 mod generate;
+mod signs;
 mod simulator;
 
 /// A salt divides weights into thousandths.

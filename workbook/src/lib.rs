@@ -93,7 +93,7 @@ fn csv(book: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<(String, usize), Fa
     while let Some((cell, style)) = reader.next_cell_with_style_id()? {
         let (start, (row, column)) = (text.len(), cell.get_position());
         write(cell.get_value(), digits.get(style).copied().unwrap_or_default(), &mut text);
-        if text.len() > limits::CSV_BYTES || cells.len() > limits::CELLS {
+        if text.len() > limits::CSV_BYTES {
             return Err(Fault::TooLarge);
         }
         if text.len() > start {

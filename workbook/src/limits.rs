@@ -8,13 +8,14 @@ use crate::Fault;
 
 /// The size of one sheet as CSV, before quoting.
 pub const CSV_BYTES: usize = 128 << 20;
-/// The non-empty cells of one sheet.
-pub const CELLS: usize = 16_000_000;
+const MAX_SHARED_STRINGS: u64 = 16_000_000;
 /// The uncompressed size of the whole archive.
 const ARCHIVE_BYTES: u64 = 512 << 20;
 const SHARED_STRINGS: &str = "sharedstrings.xml";
-/// The uncompressed sizes of the parts that calamine holds in memory. It streams the sheets.
-const PART_BYTES: [(&str, u64); 2] = [(SHARED_STRINGS, 128 << 20), ("styles.xml", 8 << 20)];
+/// The uncompressed size of a sheet. A cell takes at least 15 bytes, so a sheet has under 16 million.
+const SHEET_BYTES: u64 = 224 << 20;
+/// The uncompressed sizes of the parts that calamine holds in memory, and of any other.
+const PART_BYTES: [(&str, u64); 3] = [(SHARED_STRINGS, 128 << 20), ("styles.xml", 8 << 20), (".xml", SHEET_BYTES)];
 
 /// Checks the sizes that the archive declares, and that they are true, before any XML is parsed.
 pub fn check_archive(file: &[u8]) -> Result<(), Fault> {
@@ -32,7 +33,7 @@ pub fn check_archive(file: &[u8]) -> Result<(), Fault> {
         part.by_ref().take(4096).read_to_end(&mut head).map_err(|_| Fault::Damaged)?;
         io::copy(&mut part, &mut io::sink()).map_err(|_| Fault::Damaged)?;
         let count = if name.ends_with(SHARED_STRINGS.as_bytes()) { declared_strings(&head) } else { None };
-        if part.limit() == 0 || count > Some(CELLS as u64) {
+        if part.limit() == 0 || count > Some(MAX_SHARED_STRINGS) {
             return Err(Fault::Damaged);
         }
     }

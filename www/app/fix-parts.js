@@ -34,7 +34,7 @@ export async function copyCommand(pressed, fix, { words }) {
 export function saltNote({ report, words }) {
   if (!report.load.withholdsSalt) return null;
   return {
-    title: words.text('fix.noSalt'),
+    title: words.text(report.settings.join === 'global' ? 'fix.noSalt.global' : 'fix.noSalt'),
     text: el('p', { class: 'how' }, `${words.text('fix.noSalt.why')} ${words.text('fix.salt.finerKey')}`),
     button: button('not-joined', words.text('fix.notJoined')),
   };

@@ -23,15 +23,15 @@ export class JoinControls {
 
   /** @param {import('../element/now.js').Now} now */
   update(now) {
-    const { join, panel, topics } = now.report.settings;
-    // The select replaces the checkbox where the kind of join matters, and stays while it has the focus.
-    const hasSelect =
-      panel === 'consumers' || !['keyed', 'none'].includes(join) || this.#kind.element.matches(':focus-within');
-    this.#checkbox.hidden = topics === 1 || hasSelect;
+    const { join, topics } = now.report.settings;
+    // The select completes the checkbox's label, and stays while it has the focus.
+    const hasSelect = join !== 'none' || this.#kind.element.matches(':focus-within');
+    this.#checkbox.hidden = topics === 1;
     this.#kind.element.hidden = topics === 1 || !hasSelect;
     if (hasSelect) this.#kind.update(now);
     this.#joined.checked = join !== 'none';
-    setText(this.#text, now.words.text('page.joinedByKey'));
+    setText(this.#text, now.words.text(hasSelect ? 'page.joined' : 'page.joinedByKey'));
+    setAttribute(this.#joined, 'aria-label', join === 'keyed' ? now.words.text('page.joinedByKey') : null);
     setText(this.#add, now.words.text('page.topic.add'));
     setAttribute(this.#add, 'aria-label', now.words.text('topics.add'));
   }

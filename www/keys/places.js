@@ -23,8 +23,9 @@ const SPREAD = ['random', 'sticky', 'round-robin'];
 export function columnsOf({ report, words }) {
   const { settings, evidence } = report;
   const { panel, topics, join, assignor, literalKeys } = settings;
+  const needsMatch = report.verdict.lights.some(({ id, needed }) => id === 'count' && needed);
   const isJudged =
-    ['mapping', 'alignment', 'load'].includes(panel) || (join !== 'none' && !['plan', 'lag'].includes(panel));
+    join === 'none' ? ['mapping', 'alignment', 'load'].includes(panel) : needsMatch && !['plan', 'lag'].includes(panel);
   const heads = (/** @type {string} */ only) => (topics === 1 ? [words.text(only)] : ['A', 'B']);
   if (showsSlots(report)) {
     /** @type {Columns['of']} */

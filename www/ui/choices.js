@@ -14,6 +14,7 @@ export const CHOICES_STYLE = `
 .choices button[aria-pressed='true'] { border-color: currentColor; box-shadow: inset 0 0 0 1px; }
 .choices button[data-correct] { --on: var(--cp-on, light-dark(#08669a, #63b6e8)); border-color: var(--on); box-shadow: inset 0 0 0 1px var(--on);
   background: color-mix(in srgb, var(--on) 14%, transparent); color: var(--on); }
+@supports not (color: light-dark(#fff, #000)) { .choices button[data-correct] { --on: var(--cp-on, #08669a); } }
 .choices small { position: absolute; top: -8px; left: 50%; translate: -50%; padding: 0 4px; border-radius: 4px; background: var(--cp-surface, Canvas);
   font-size: 12px; font-weight: 500; line-height: 14px; white-space: nowrap; }
 @media (forced-colors: active) { .choices button[data-correct] { border-width: 3px; } }

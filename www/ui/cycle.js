@@ -18,6 +18,10 @@ export const CYCLE_STYLE = `
 .cycle th[scope='row'] { width: 48px; text-align: start; white-space: nowrap; }
 .cycle td { border-radius: 3px; background: color-mix(in srgb, currentColor 9%, transparent); }
 .cycle td[data-same] { background: var(--on); color: var(--cp-text-on-on, light-dark(#fff, #04141f)); font-weight: 700; }
+@supports not (color: light-dark(#fff, #000)) {
+  .cycle { --on: var(--cp-on, #08669a); }
+  .cycle td[data-same] { color: var(--cp-text-on-on, #fff); }
+}
 .cycle [data-hash] { cursor: pointer; }
 .cycle th[data-current] { font-weight: 700; }
 .cycle td[data-current] { outline: 2px solid var(--cp-ink, CanvasText); }

@@ -70,8 +70,14 @@ const OPENSSL: Need = Need {
     dnf: &["openssl-devel", "pkgconf-pkg-config"],
     brew: &["openssl", "pkgconf"],
     ..need(
-        "OpenSSL's headers, with pkg-config",
-        || cfg!(windows) || printed("pkg-config", &["--exists", "openssl"]).is_some(),
+        "OpenSSL's headers, through pkg-config, vcpkg or OPENSSL_DIR",
+        || {
+            // The places in which openssl-sys looks.
+            let is_set = |name| std::env::var_os(name).is_some();
+            is_set("OPENSSL_DIR")
+                || (cfg!(windows) && (is_set("VCPKG_ROOT") || has(&["vcpkg"])))
+                || printed("pkg-config", &["--exists", "openssl"]).is_some()
+        },
         &["libssl-dev", "pkg-config"],
     )
 };

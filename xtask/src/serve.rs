@@ -115,7 +115,8 @@ fn listen(port: Option<u16>) -> Result<TcpListener> {
     }
     for port in PORTS {
         match bind(port) {
-            Err(error) if error.kind() == ErrorKind::AddrInUse => {}
+            // Windows denies a port that Hyper-V has reserved.
+            Err(error) if matches!(error.kind(), ErrorKind::AddrInUse | ErrorKind::PermissionDenied) => {}
             outcome => return outcome.map_err(|error| format!("port {port}: {error}").into()),
         }
     }

@@ -64,18 +64,26 @@ impl Uncommented {
         Some(Self { head, dialect, above, lines_above })
     }
 
-    /// A script's output: a few messages, and then one line with a JSON array of strings.
+    /// A script's output: one line with a JSON array of strings, below a few messages and perhaps above more.
     fn below_messages(head: &Head, lines: &[&[u8]], options: &Options) -> Option<Self> {
         const MAX_MESSAGES: usize = 5;
-        let top = lines.iter().rposition(|line| !is_blank(line)).filter(|top| (1..=MAX_MESSAGES).contains(top))?;
-        let is_message = |line: &&[u8]| line.contains(&b' ') && !line.iter().any(|byte| b"\"[{\t".contains(byte));
-        if options.form.is_some() || !lines[top].starts_with(b"[\"") || !lines[..top].iter().all(is_message) {
+        let last = lines.iter().rposition(|line| !is_blank(line)).filter(|last| *last <= MAX_MESSAGES)?;
+        let top = lines.iter().position(|line| line.starts_with(b"[\"")).filter(|top| *top > 0)?;
+        let mut others = lines[..top].iter().chain(&lines[top + 1..=last]);
+        if options.form.is_some() || !others.all(|line| is_message(line)) {
             return None;
         }
         let above = length_of_top(head, top);
-        let head = head.without(above, &|_| false);
+        let head = head.without(above, &is_message);
         Some(Self { dialect: head.dialect_for(options), head, above, lines_above: top as u32 })
     }
+}
+
+/// Words without JSON, perhaps after a level such as `[info]`.
+fn is_message(line: &[u8]) -> bool {
+    let level = line.strip_prefix(b"[").map(|rest| rest.iter().take_while(|byte| byte.is_ascii_alphabetic()).count());
+    let text = level.and_then(|length| line[length + 1..].strip_prefix(b"] ")).unwrap_or(line);
+    text.contains(&b' ') && !text.iter().any(|byte| b"\"[{\t".contains(byte))
 }
 
 /// The number of bytes in the first lines.

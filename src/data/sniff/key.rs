@@ -189,7 +189,11 @@ impl<'a> Ranking<'a> {
             let is_known = is_named || has_events && table.kinds[index] == Kind::Id;
             let may_be_weight =
                 matches!(profile.meaning, Meaning::Count | Meaning::Weight) && table.profiles[key as usize].is_unique();
-            let is_suitable = !may_be_weight && (rank <= Rank::Repeating || rank == Rank::Other(Kind::Measure));
+            let is_named_measure = Hint::of(&table.columns[index].name) == Hint::Measure
+                && profile.meaning != Meaning::Count
+                && profile.meaning != Meaning::Weight;
+            let is_suitable =
+                !may_be_weight && !is_named_measure && (rank <= Rank::Repeating || rank == Rank::Other(Kind::Measure));
             let reason = match rank {
                 _ if place == key || !self.has_own_name(place) => return None,
                 Rank::ConstantId | Rank::Constant if is_known && !table.is_whole => Reason::MayBeSorted,

@@ -118,7 +118,9 @@ fn of_integers(hint: Hint, rows: &[Row], profiles: &[Profile], before: &[Kind]) 
         _ if before.last() == Some(&Kind::Measure) && goes_up(rows, place as u32 - 1, place as u32) => false,
         // A table without a header starts with what its rows are about.
         _ => {
-            let is_at_start = before.iter().skip_while(|kind| **kind == Kind::Time).all(|kind| *kind == Kind::Id);
+            let is_numbered_text = before == [Kind::Measure, Kind::Prose] && is_index(rows, 0);
+            let is_at_start = before.iter().skip_while(|kind| **kind == Kind::Time).all(|kind| *kind == Kind::Id)
+                || (is_numbered_text && profile.repeats());
             is_long || is_at_start && profile.distinct > MAX_CATEGORIES
         }
     };
@@ -154,11 +156,11 @@ fn is_amount(text: &str) -> bool {
     number.is_some_and(|number| is_signed_number(&number.replace(['.', ','], "")))
 }
 
-/// Three words or more on average, or a whole document. The message of a log line needs only more than a full name has.
+/// Three words or more on average, or a whole document or list. The message of a log line needs only more than a full name has.
 fn is_prose(rows: &[Row], place: usize, profile: &Profile, ends_log_line: bool) -> bool {
     const MAX_ID_BYTES: usize = 128;
     let words: usize = values(rows, place).map(|value| value.split_whitespace().count()).sum();
-    let is_document = |value: &&String| value.starts_with('[') || value.len() > MAX_ID_BYTES;
+    let is_document = |value: &&String| value.starts_with('[') || value.contains(';') || value.len() > MAX_ID_BYTES;
     profile.non_null > 0
         && (words >= 3 * profile.non_null
             || (ends_log_line && 4 * words > 9 * profile.non_null)

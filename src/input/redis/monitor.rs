@@ -28,8 +28,10 @@ pub fn read(lines: &[&str], output: &mut Output) {
     for (key, count) in recorder.busiest().into_iter().take(MAX_KEYS) {
         push_key(&mut source, &key, count.into());
     }
-    if traffic.crossing > 0 {
-        source.add_note_with(Note::CrossSlotCommands, &[Some(traffic.crossing.into())]);
+    let crossing =
+        [(Note::CrossSlotCommands, traffic.crossing), (Note::CrossSlotTransactions, traffic.crossing_transactions)];
+    for (note, count) in crossing.into_iter().filter(|(_, count)| *count > 0) {
+        source.add_note_with(note, &[Some(count.into())]);
     }
     output.sources.push(source);
 }

@@ -227,6 +227,8 @@ pub(crate) enum Wording {
     OldCountSoFar,
     /// Many keys are in one partition, and the others are empty.
     Pinned,
+    /// The client writes to one partition by default.
+    FixedByClient,
     /// Spring Cloud Stream sets the partition, whatever the record key.
     PartitionExpression,
     /// The consumer commits its other partitions.

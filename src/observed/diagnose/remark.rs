@@ -41,6 +41,8 @@ pub(crate) enum Remark {
     CatchUpTime,
     MoreTraffic,
     NormalLoad,
+    /// The same in offsets that cover a longer time than the lag.
+    NormalTotal,
     MaybeSlower,
     MaybeNoConsumer,
     MaybeRareCommits,

@@ -202,6 +202,12 @@ impl<'a> Redis<'a> {
         out.errors.extend(
             sources.iter().rev().filter_map(|source| error(source, of_kind(SourceKind::Command).next().is_some())),
         );
+        // A recording shows what the bare error does not.
+        if of_kind(SourceKind::Monitor).any(|source| source.has_note(Note::CrossSlotTransactions)) {
+            for error in out.errors.iter_mut().filter(|error| matches!(error, Error::CrossSlot(""))) {
+                *error = Error::CrossSlot("EXEC");
+            }
+        }
         out.slot_stats = by_slot(of_kind(SourceKind::SlotStats).rev(), |_, new| new);
         let commands = crate::observed::stats::sum(
             of_kind(SourceKind::Monitor).filter_map(|source| source.get(Field::Total)?.at(0)),

@@ -239,6 +239,8 @@ choice! {
         UnfinishedScan = "unfinished",
         /// Value: the number of monitored commands with keys in several slots.
         CrossSlotCommands = "crossing",
+        /// Value: the number of monitored transactions with keys in several slots.
+        CrossSlotTransactions = "crossing-transactions",
         TruncatedArguments = "list-cut",
         /// Command arguments that do not decide the slot were removed.
         ValuesDropped = "values-dropped",

@@ -3,7 +3,10 @@
 use alloc::vec::Vec;
 
 use super::{
-    super::typed::Line,
+    super::{
+        command::{self, Found},
+        typed::Line,
+    },
     arguments::{listed, spaced, with_readable_keys},
     call::literals,
 };
@@ -28,6 +31,7 @@ pub(super) fn command(text: &[u8], labelled: bool) -> Option<Line> {
     let found = if labelled {
         super::redisson::command(text)
             .or_else(|| named(text))
+            .or_else(|| with_two_keys(text))
             .or_else(|| in_pipeline(text.get(find(text, b"Command # ")?..)?))
     } else {
         in_brackets(text).or_else(|| in_front(before))
@@ -49,6 +53,17 @@ fn named(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     let name = literals(name.get(..name.iter().position(|byte| matches!(byte, b',' | b'\n'))?)?)?;
     let arguments = text.get(after(text, ["args: ", "\"args\":"])?..)?.trim_ascii_start().strip_prefix(b"[")?;
     with_readable_keys(&name.into_iter().map(Some).chain(listed(arguments)).collect::<Vec<_>>())
+}
+
+/// Redis Enterprise: `command='sinter', … first-key='a', violating-key='b'`. `None` if the command takes more than keys.
+fn with_two_keys(text: &[u8]) -> Option<Vec<Vec<u8>>> {
+    let value = |label: &[u8]| {
+        let rest = text.get(find(text, label)? + label.len()..)?;
+        Some(rest.get(..find(rest, b"'")?)?.to_vec())
+    };
+    let words = Vec::from([value(b"command='")?, value(b"first-key='")?, value(b"violating-key='")?]);
+    let Found::Command(command) = command::find(&words) else { return None };
+    (command.takes(words.len()) && command.positions(&words).len() == 2).then_some(words)
 }
 
 /// redis-py: `Command # 1 (MGET a b) of pipeline caused error`. A value may have brackets of its own.

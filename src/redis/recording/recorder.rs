@@ -52,6 +52,8 @@ struct Transaction {
     calls: Vec<Call>,
     /// Whether `MULTI` has come. Before it, only `WATCH` belongs to the transaction.
     is_open: bool,
+    /// Those of its queued commands.
+    slots: BTreeSet<u16>,
 }
 
 /// The clients' commands that have keys. Those of a script are part of its call.
@@ -60,6 +62,8 @@ pub(crate) struct Traffic {
     pub commands: u32,
     /// The number with keys in several slots.
     pub crossing: u32,
+    /// The executed transactions with keys in several slots.
+    pub crossing_transactions: u32,
     pub by_slot: BTreeMap<u16, u64>,
 }
 
@@ -185,7 +189,11 @@ impl Recorder {
         keys.sort_unstable();
         let call = Call { name: command.name, declared: keys.len(), keys };
         if is_client {
-            self.traffic.add(&names.iter().map(|name| slot(name).get()).collect());
+            let slots = names.iter().map(|name| slot(name).get()).collect();
+            self.traffic.add(&slots);
+            if let Some(transaction) = self.transactions.get_mut(client).filter(|transaction| transaction.is_open) {
+                transaction.slots.extend(slots);
+            }
             self.end_call();
             self.follow_transaction(client, command.name);
             self.latest = Some((client.into(), call));
@@ -227,7 +235,8 @@ impl Recorder {
         let is_open = self.transactions.get(client).is_some_and(|transaction| transaction.is_open);
         match (command, is_open) {
             ("exec" | "discard" | "reset", _) | ("unwatch", false) => {
-                let calls = self.transactions.remove(client).unwrap_or_default().calls;
+                let Transaction { calls, slots, .. } = self.transactions.remove(client).unwrap_or_default();
+                self.traffic.crossing_transactions += u32::from(command == "exec" && slots.len() > 1);
                 let is_batch = calls.iter().all(Call::runs_alone);
                 self.add_unit("multi", calls.into_iter().flat_map(|call| call.keys).collect(), is_batch);
             }

@@ -5,6 +5,7 @@ use alloc::{string::String, vec, vec::Vec};
 use super::{MemberRow, Owners, one_key_per_partition, ordered, owner, rebalance::Replay};
 use crate::{
     copartition::Cell,
+    report::{conditions::is_needed, kind::CheckKind},
     scenario::{Join, Scenario, TopicId},
 };
 
@@ -24,6 +25,8 @@ pub struct ChartedAssignment {
     pub connections: Vec<[u64; 2]>,
     /// Like `connections`, but always of keys. A key counts at its consumer in topic A.
     pub(crate) keys: Vec<[u64; 2]>,
+    /// Whether the join needs one consumer for both topics. Otherwise no connection is drawn.
+    pub(crate) needs_co_location: bool,
 }
 
 /// The consumers of one topic's partitions.
@@ -68,7 +71,8 @@ impl ChartedAssignment {
         };
         let has_keys_already = connects_keys || connections.is_empty();
         let keys = if has_keys_already { connections.clone() } else { count_connections(cells, owners, rows) };
-        Self { topics: topics.collect(), connects_keys, connections, keys }
+        let needs_co_location = is_needed(CheckKind::Consumers, scenario.join);
+        Self { topics: topics.collect(), connects_keys, connections, keys, needs_co_location }
     }
 }
 

@@ -15,9 +15,9 @@ pub(crate) struct FanOut {
 }
 
 impl ConsumersReport {
-    /// Whether a consumer group joins exactly two topics.
+    /// Whether a consumer group joins exactly two topics, and needs one consumer for both.
     pub(crate) fn joins_pair(&self) -> bool {
-        !self.charted.connections.is_empty()
+        self.charted.needs_co_location && !self.charted.connections.is_empty()
     }
 }
 
@@ -37,6 +37,9 @@ impl Report {
     /// The `[co-located, split]` connections of each charted consumer. Those of a fan-out are counted where they end.
     pub(crate) fn charted_connections(&self) -> Vec<[u64; 2]> {
         let group = &self.consumers;
+        if !group.joins_pair() {
+            return Vec::new();
+        }
         let Some(FanOut { spread_topic, partition }) = self.fan_out() else { return group.charted.connections.clone() };
         let reader = owner(&group.owners[1 - spread_topic], Some(partition));
         let count = |row: &MemberRow| {

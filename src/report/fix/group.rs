@@ -65,11 +65,23 @@ fn fix_for_producer_library(scenario: &Scenario, topic: &Topic, new_assignor: &s
     Some(assignor_fix(scenario, equivalent.assignor.id(), Some(client_id)))
 }
 
+/// The library that the consumers probably use, if both producers' clients imply the same one.
+fn common_library(clients: [&str; 2]) -> Option<&'static str> {
+    let [a, b] = clients.map(|client| consumer_library(client.split('/').next()?));
+    a.filter(|_| a == b)
+}
+
+/// The default assignor in the newest version of both producers' library.
+pub(crate) fn default_assignor(scenario: &Scenario) -> Option<(Assignor, &'static Implementation)> {
+    let library = common_library([scenario.a.client.id(), scenario.b.client.id()])?;
+    let mut all = catalog::ROWS.iter().flat_map(|row| row.users.iter().map(|user| (row.assignor, user)));
+    all.find(|(_, user)| user.belongs_to(library) && user.default_in.is_some())
+}
+
 /// The library of both producers, if the group has one of Java's assignors and that library ships no equivalent.
 pub(crate) fn library_without_assignor(settings: &Settings) -> Option<&'static str> {
-    let [a, b] = [&settings.a, &settings.b].map(|topic| consumer_library(topic.client.split('/').next()?));
-    let library =
-        a.filter(|_| a == b && reference_library(settings.assignor).is_some_and(|own| Library::Java.is(own)))?;
+    let library = common_library([&settings.a.client, &settings.b.client])
+        .filter(|_| reference_library(settings.assignor).is_some_and(|own| Library::Java.is(own)))?;
     let known = catalog::ROWS.iter().flat_map(|row| row.users).find(|user| user.belongs_to(library))?;
     let has_it = find_equivalent(settings.assignor, library).is_some_and(|one| one.assignor != Assignor::Copartition);
     (!has_it).then_some(known.library_name())

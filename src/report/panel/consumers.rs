@@ -244,17 +244,5 @@ pub(crate) fn max_busy(report: &Report) -> u32 {
 /// Whether the assignor may put equal partition numbers on different consumers after a rebalance.
 pub(crate) fn depends_on_history(report: &Report) -> bool {
     report.consumers.members > 1
-        && matches!(
-            Assignor::from_id(report.settings.assignor),
-            Some(
-                Assignor::Sticky
-                    | Assignor::CooperativeSticky
-                    | Assignor::LibrdkafkaCooperativeSticky
-                    | Assignor::FranzGoSticky
-                    | Assignor::FranzGoCooperativeSticky
-                    | Assignor::PlatformaticCooperativeSticky
-                    | Assignor::Uniform
-                    | Assignor::UniformSince4_1
-            )
-        )
+        && Assignor::from_id(report.settings.assignor).is_some_and(Assignor::depends_on_history)
 }

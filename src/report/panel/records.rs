@@ -9,7 +9,7 @@ use crate::report::{
     TopicSettings,
     dependency::{self, Dependency, Need},
     fix::Target,
-    kind::{CheckKind, VerdictKind},
+    kind::CheckKind,
 };
 use crate::{
     report::records::{self, RecordsReport, join, resize},
@@ -52,6 +52,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
         of: resized_topic_id,
         counts: [resized_topic.partitions.get(), new_count.get()],
         is_count_suggested: scenario.change.count.is_none(),
+        is_store_chosen: scenario.replay.store.is_some(),
         lookup: store,
         accepts_key: can_replay_typed_key,
         ..RecordsReport::default()
@@ -142,7 +143,7 @@ pub(crate) fn answer(report: &Report) -> RecordsAnswer {
 }
 
 /// Why nothing was replayed.
-fn without_replay(Report { settings, keys, verdict, .. }: &Report, records: &RecordsReport) -> RecordsAnswer {
+fn without_replay(Report { settings, keys, .. }: &Report, records: &RecordsReport) -> RecordsAnswer {
     if keys.has_only_record_counts() {
         return RecordsAnswer::NeedsKeys;
     }
@@ -151,7 +152,7 @@ fn without_replay(Report { settings, keys, verdict, .. }: &Report, records: &Rec
         return RecordsAnswer::NoKeys;
     }
     if settings.is_share_group() {
-        let needs_co_partitioning = verdict.kind() != VerdictKind::NotNeeded;
+        let needs_co_partitioning = settings.is_joined_by_key();
         return if needs_co_partitioning { RecordsAnswer::ShareGroupBreaksJoin } else { RecordsAnswer::ShareGroup };
     }
     let [old_count, new_count] = records.counts;
@@ -167,11 +168,11 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
     let Some(records) = &report.records else { return Vec::new() };
     let mut all = match records.story {
         Story::Join if !report.settings.is_joined() => return Vec::new(),
-        Story::Join => [
-            dependency::counts(&dependency::compared_topics(report)),
-            dependency::join(report, &TopicId::PAIR, Need::Verdict),
-        ]
-        .concat(),
+        Story::Join => {
+            let join = if records.store() == Store::Global { Join::Global } else { report.settings.join_kind() };
+            let producers = dependency::join_of_kind(report, join, &TopicId::PAIR, Need::Verdict);
+            [dependency::counts(&dependency::compared_topics(report)), producers].concat()
+        }
         Story::Resize => {
             let topic = [TopicId::named(records.of)];
             [dependency::counts(&topic), dependency::routing(report, &topic, Need::Detail)].concat()

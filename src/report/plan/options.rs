@@ -137,11 +137,9 @@ impl Search {
         if !is_any_count_enough && sweep.has_unsplittable_key() {
             // A key that occurs once can be neither split nor usefully isolated.
             if !sweep.every_key_occurs_once() {
-                stack.extend([
-                    Candidate::Dedicated,
-                    Candidate::SaltAllKeys(MIN_BUCKETS),
-                    Candidate::SaltHotKeys(MIN_BUCKETS),
-                ]);
+                let is_hot = sweep.heaviest_share() * f64::from(sweep.parameters.min_allowed_count) >= 1.0;
+                stack.extend(is_hot.then_some(Candidate::Dedicated));
+                stack.extend([Candidate::SaltAllKeys(MIN_BUCKETS), Candidate::SaltHotKeys(MIN_BUCKETS)]);
             }
             stack.extend((0..scenario.data.columns().len()).rev().map(Candidate::Column));
         }
@@ -158,7 +156,7 @@ impl Search {
             if let Some(setup) = self.setup(candidate, scenario, parameters) {
                 let traffic = source::traffic(scenario, &setup.keyed, budget)?;
                 budget.spend(traffic.fixed_key_count() + BASE_COST + COST_PER_CONSUMER * setup.consumers as usize)?;
-                option = self.evaluate(setup, &traffic, parameters);
+                option = self.cheapest(&setup, &traffic, parameters);
             }
             self.stack.pop();
             if let Some(option) = option {
@@ -230,14 +228,22 @@ impl Search {
         is_valid.then_some(Setup { kind, keyed, consumers })
     }
 
+    /// An option at the current partition count if it is enough there, since added partitions cannot be removed.
+    fn cheapest(&self, setup: &Setup, traffic: &Traffic, parameters: Parameters) -> Option<PlanOption> {
+        let (count, least) =
+            (self.partition_count(setup.kind, setup.consumers, parameters)?, parameters.min_allowed_count);
+        let may_stay = count > least && parameters.current_count.is_some();
+        let as_it_is = may_stay.then(|| self.evaluate(setup, least, traffic, parameters)).flatten();
+        as_it_is.filter(|option| option.enough).or_else(|| self.evaluate(setup, count, traffic, parameters))
+    }
+
     /// Computes the busiest consumer's share under a setup.
     ///
-    /// `None` if the option has no effect, makes the key format reject keys, or is pointless next to the recommended partition count.
-    fn evaluate(&self, setup: Setup, traffic: &Traffic, parameters: Parameters) -> Option<PlanOption> {
-        let Setup { kind, keyed, consumers } = setup;
-        let count = self.partition_count(kind, consumers, parameters)?;
+    /// `None` if the option has no effect or makes the key format reject keys.
+    fn evaluate(&self, setup: &Setup, count: u32, traffic: &Traffic, parameters: Parameters) -> Option<PlanOption> {
+        let Setup { kind, ref keyed, consumers } = *setup;
         // `traffic` includes a salt on all keys. A salt on hot keys is applied here, because the partition count decides which are hot.
-        let mut load = traffic.load(count, hot_key_buckets(&keyed));
+        let mut load = traffic.load(count, hot_key_buckets(keyed));
         let is_useless = match kind {
             OptionKind::Key | OptionKind::SaltAllKeys => traffic.fixed_key_count() == 0 || traffic.rejects_keys(),
             OptionKind::SaltHotKeys => load.rejects_salt || load.salted_keys == 0,
@@ -259,7 +265,7 @@ impl Search {
         let extra = u32::from(is_dedicated);
         Some(PlanOption {
             id: kind.id(),
-            key: keyed.columns,
+            key: keyed.columns.clone(),
             salt: keyed.salt,
             count: count + extra,
             consumers: consumers + extra,
@@ -279,7 +285,7 @@ impl Search {
         PlanRow::with_trials(load, group, trials.as_ref()).pessimistic_share(self.goal)
     }
 
-    /// The partition count at which an option is evaluated; `None` if the option is not worth listing.
+    /// The partition count that an option may need; `None` if the option is not worth listing.
     fn partition_count(&self, kind: OptionKind, consumers: u32, parameters: Parameters) -> Option<u32> {
         let has_partition_per_consumer = parameters.current_count.is_some_and(|count| count >= consumers);
         let only_adds_consumers = kind == OptionKind::MoreConsumers && has_partition_per_consumer;

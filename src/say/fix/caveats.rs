@@ -17,6 +17,8 @@ pub(super) struct Caveat {
     pub text: Text,
     /// Lower is worse. [`describe`](super::describe) sorts the list of risks by it, while the paragraph keeps the order of [`for_fix`].
     pub priority: usize,
+    /// Whether it is part of the main risk, which is never folded away.
+    pub is_main: bool,
 }
 
 /// A precondition or risk, which follows from the kind of fix. A side effect, by contrast, is measured by simulating the fix.
@@ -47,7 +49,7 @@ const WORST: [Declared; 14] = [
 /// The priority of every caveat that is not in [`WORST`].
 const LOWEST_PRIORITY: usize = WORST.len();
 
-/// The caveats in reading order: preconditions, risks, side effects, broken topics, and the checks that still fail.
+/// The caveats in reading order: overwritten data, preconditions, risks, side effects, broken topics, and the checks that still fail.
 ///
 /// `values` fill the placeholders of their messages.
 pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec<Caveat> {
@@ -58,9 +60,11 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
             _ => voice.message_with(message(kind), values),
         },
         priority: WORST.iter().position(|worst| *worst == kind).unwrap_or(LOWEST_PRIORITY),
+        is_main: matches!(kind, Declared::Risk(Risk::Irreversible | Risk::SaltOrder)),
     });
+    let overwrites = Caveat { text: salt::collision(voice, fix), priority: 0, is_main: true };
     let mut effects: Vec<_> = fix.regressions().map(|kind| regression(voice, fix, kind)).collect();
-    effects.extend([salt::collision(voice, fix), salt::remaining_problem(voice, fix)]);
+    effects.push(salt::remaining_problem(voice, fix));
     effects.extend(fix.is_salt().then(|| voice.message("fix.salt.finerKey")));
     effects.extend((fix.kind() == FixKind::Repartition).then(|| voice.message("fix.repartition.table")));
     let Fix { breaks: broken_topics, leaves: still_failing_checks, .. } = fix;
@@ -73,8 +77,8 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix, values: &[(&str, Value)]) -> Vec
         // "Still different: {left}."
         effects.push(voice.message_with("fix.leaves", values));
     }
-    let effects = effects.into_iter().map(|text| Caveat { text, priority: LOWEST_PRIORITY });
-    declared.chain(effects).filter(|caveat| !caveat.text.is_empty()).collect()
+    let effects = effects.into_iter().map(|text| Caveat { text, priority: LOWEST_PRIORITY, is_main: false });
+    [overwrites].into_iter().chain(declared).chain(effects).filter(|caveat| !caveat.text.is_empty()).collect()
 }
 
 /// For a fix for uneven load, the busiest partition's share before and after it; otherwise nothing.

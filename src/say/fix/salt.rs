@@ -7,6 +7,7 @@ use crate::{
     judge::balance::{Subject, is_uneven},
     report::{Fix, fix::Target, load::choices::Skew},
     say::{Text, Voice, key_names},
+    scenario::Join,
 };
 
 /// The keys of each topic; empty if the fix salts all keys or none.
@@ -78,6 +79,7 @@ pub(super) fn collision(voice: &Voice, fix: &Fix) -> Text {
 
 /// The note that replaces a salt under a join. The page has it beside its button.
 pub(in crate::say) fn withheld(voice: &Voice) -> Option<String> {
-    let note = || ["fix.noSalt", "fix.noSalt.why", "fix.salt.finerKey"].map(|id| voice.plain_message(id)).join(" ");
+    let title = if voice.report.settings.join_kind() == Join::Global { "fix.noSalt.global" } else { "fix.noSalt" };
+    let note = || [title, "fix.noSalt.why", "fix.salt.finerKey"].map(|id| voice.plain_message(id)).join(" ");
     (voice.report.load.withholds_salt && !voice.is_in_page).then(note)
 }

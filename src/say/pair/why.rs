@@ -7,7 +7,7 @@ use alloc::{format, vec::Vec};
 use super::{failed_conditions, has_different_ranges, join_caveat, partitioners, rules};
 use crate::{
     partitioner::{
-        Partitioner, Reduction, Rule,
+        JAVA, Partitioner, Reduction, Rule,
         catalog::{self, Flaw},
     },
     report::{
@@ -98,6 +98,13 @@ pub(in crate::say) fn not_needed(voice: &Voice) -> Text {
         Join::None => voice.message("why.none"),
         Join::Keyed => Text::default(),
     }
+}
+
+/// For a foreign-key join whose topic A has another partitioner than Java's: that older versions then lose responses (KAFKA-13769).
+pub(in crate::say) fn older_streams(voice: &Voice) -> Option<Text> {
+    let (settings, [a, _]) = (&voice.report.settings, partitioners(voice));
+    let differs = settings.join_kind() == Join::ForeignKey && a.is_none_or(|a| !a.agrees(&JAVA));
+    differs.then(|| voice.message_with("why.olderStreams", &values![topic = voice.topic_name(&settings.a)]))
 }
 
 /// The id of the message for keys that all match although a condition of co-partitioning fails.

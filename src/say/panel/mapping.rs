@@ -94,11 +94,11 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
     match verdict {
         // The topics need not be co-partitioned, so only the numbers are given.
         VerdictKind::NotNeeded if keys.has_only_record_counts() => pair::matching_records(voice),
-        VerdictKind::NotNeeded => {
-            let matching = alignment.matching_keys();
-            // "Only {n} of {m} keys have matching partitions."
-            voice.plural_message("say.only", &values![n = matching, m = alignment.compared_keys()], matching)
-        }
+        VerdictKind::NotNeeded => pair::why::older_streams(voice).unwrap_or_else(|| {
+            let (matching, compared) = (alignment.matching_keys(), alignment.compared_keys());
+            let id = if matching == compared { "say.all" } else { "say.only" };
+            voice.plural_message(id, &values![n = matching, m = compared], matching)
+        }),
         VerdictKind::Aligned => {
             if let Some(why_join_may_miss) = pair::join_caveat(voice) {
                 return why_join_may_miss;

@@ -28,6 +28,7 @@ pub(super) fn find(voice: &Voice) -> Vec<SaidNext> {
     let mut problems: Vec<_> = candidates
         .into_iter()
         .filter(|other| *other != voice.panel && panel::answer(voice.report, *other).is_problem())
+        .filter(|other| !voice.report.doubts_problem(*other))
         .map(|other| SaidNext { panel: other.id(), text: voice.sentence_of(other.id()).lead.plain() })
         .collect();
     // If no key has a fixed partition, the Mapping and Consumers panels have the same headline. One link is enough.

@@ -162,6 +162,8 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
     } else if rejected.client_outcome() == ClientOutcome::Split {
         // The client library splits the command by slot, which is enough unless it must be atomic.
         "fix.clientSplits"
+    } else if runs_without_multi(commands) {
+        "fix.dropMulti"
     } else if can_be_sent_per_key {
         tag_keys_or_split_command
     } else {
@@ -175,6 +177,13 @@ fn reads_per_slot(commands: &CommandReport) -> bool {
     let name = commands.first_rejected().and_then(|row| row.words.first());
     commands.spans_slots()
         && name.is_some_and(|name| Split::of([&*name.before, &name.hashed].concat().as_bytes()) == Some(Split::Reads))
+}
+
+/// Whether the commands are a transaction without `WATCH`, and each has its keys in one slot.
+fn runs_without_multi(commands: &CommandReport) -> bool {
+    let names = || commands.rows.iter().filter_map(|row| row.words.first());
+    let has = |name: &str| names().any(|word| [&*word.before, &word.hashed].concat().eq_ignore_ascii_case(name));
+    has("multi") && !has("watch") && commands.more == 0 && commands.rows.iter().all(|row| row.slots.len() <= 1)
 }
 
 /// Whether a script's `KEYS` has a tagged key beside a single word or token, which no application would name a key.

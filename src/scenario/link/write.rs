@@ -70,7 +70,9 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     } else {
         data.is_empty()
     };
-    if scenario.drawn.is_none() && !has_default_rows {
+    if let Some(rows) = scenario.missing_rows() {
+        out.put("data", &rows.to_string(), false);
+    } else if scenario.drawn.is_none() && !has_default_rows {
         let rows = may_fit(data, most).then(|| write_rows(data, most));
         let rows = rows.filter(|rows| rows.len() <= most);
         complete &= rows.is_some();

@@ -109,8 +109,9 @@ fn long_numbers_that_repeat_are_ids() {
     // They are in the range of Unix time, but do not follow the rows.
     let cabs = table("medallion,fare", 90, |n| format!("{},{n}.5", scattered(n, 2_025_000_001, 20)));
     assert_eq!(summary(&cabs), "medallion");
+    // A column that is named like a measure is not compared as a key.
     let prices = table("amount,lane", 90, |n| format!("{}0000000,l-{}", 1 + n % 5, n % 7));
-    assert_eq!(summary(&prices), "lane +amount");
+    assert_eq!(summary(&prices), "lane");
 }
 
 #[test]

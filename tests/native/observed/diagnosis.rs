@@ -146,7 +146,7 @@ fn commands_fit_the_group_and_the_topic() {
 }
 
 #[test]
-fn lag_rules_out_the_keys_only_under_a_normal_load() {
+fn totals_do_not_rule_out_the_keys_as_the_cause_of_lag() {
     let group = |end: u64| {
         let row = |(partition, lag): (usize, u64)| {
             let (end, owner) = (if partition == 2 { end } else { 500_000 + lag }, partition % 3);
@@ -155,8 +155,9 @@ fn lag_rules_out_the_keys_only_under_a_normal_load() {
         let rows: String = [12, 8, 240_000, 15, 3, 9].into_iter().enumerate().map(row).collect();
         format!("GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n{rows}")
     };
-    let rules_out_keys = |end| said(&[&group(end)], "").contains("the keys are not the cause");
-    assert_eq!([500_000, 740_000].map(rules_out_keys), [true, false]);
+    let texts = [500_000, 740_000].map(|end| said(&[&group(end)], ""));
+    assert!(texts.iter().all(|text| !text.contains("the keys are not the cause")));
+    assert_eq!(texts.map(|text| text.contains("Its total load is normal, but")), [true, false]);
 }
 
 #[test]

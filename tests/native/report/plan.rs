@@ -332,7 +332,10 @@ fn a_dedicated_partition_cannot_be_removed_from_an_existing_topic() {
 fn an_increase_beyond_a_joined_topic_gives_both_reasons() {
     let report = reported("origin=own&topics=2&rows=&a=12&b=18&join=keyed&members=4&panel=plan");
     let reason = voice(&report).sentence().rest.plain();
-    assert_eq!(reason, "The join needs at least 18 partitions, and 20 divide evenly among 4 consumers.");
+    assert_eq!(
+        reason,
+        "The join needs 18 partitions, but there the busiest consumer would get 27.8% of the traffic. At 20, it gets 25%."
+    );
 }
 
 #[test]

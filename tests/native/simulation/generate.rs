@@ -102,6 +102,17 @@ impl Case {
         format!("v1:origin=own&{}", fields.join("&"))
     }
 
+    /// The same case with other settings.
+    pub fn with(&self, settings: &[(&str, &str)]) -> Self {
+        let edits: Vec<_> = settings.iter().map(|(field, value)| [(*field).to_owned(), (*value).to_owned()]).collect();
+        Self { cluster: self.cluster.with(&edits), has_candidates: self.has_candidates }
+    }
+
+    /// The scenario of a link that could not hold the keys.
+    pub fn without_keys(&self, panel: Panel) -> Scenario {
+        link::read(&format!("{}&change=&data={}&panel={}", self.link(), self.cluster.rows.len(), panel.id()), None).0
+    }
+
     pub fn scenario(&self, panel: Panel) -> Scenario {
         let table = if self.has_candidates {
             Table::from_candidates([0, 1, 2].map(|column| self.table(&[column])).into(), 0).unwrap()

@@ -76,9 +76,11 @@ fn unlisted(topic: &ObservedTopic, is_watched: bool, holds_no_others: bool) -> O
     let partitions =
         if is_watched && Stats::of(&topic.lag).count > 0 { topic.lag.len() } else { topic.consumers.len() };
     let has_no_row = |index: usize| at(&topic.consumers, index).is_none() && at(&topic.lag, index).is_none();
-    let (records, wording) =
-        if holds_no_others { (&topic.records, Wording::NotHeld) } else { (&topic.recent, Wording::Unlisted) };
-    let unread = indexes(partitions, &|index| has_no_row(index) && at(records, index) > Some(0));
+    // A list of the members needs no offsets to show that nobody holds a partition.
+    let may_have_records =
+        |index| if holds_no_others { at(&topic.records, index) != Some(0) } else { at(&topic.recent, index) > Some(0) };
+    let wording = if holds_no_others { Wording::NotHeld } else { Wording::Unlisted };
+    let unread = indexes(partitions, &|index| has_no_row(index) && may_have_records(index));
     let finding = Finding::new(FindingKind::Unassigned).worded(wording).about(&topic.name).numbers("list", &unread);
     (!unread.is_empty()).then(|| Outcome::Problem(finding.step(Step::Members), Confidence::Likely))
 }

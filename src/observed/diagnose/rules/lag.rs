@@ -19,6 +19,7 @@ use crate::observed::{
         progress::{OUTLIER, Position, Progress, Reader, floor},
         spread::hot_from,
     },
+    model::Metric,
     model::ObservedTopic,
     stats::{Stats, at},
 };
@@ -105,10 +106,10 @@ pub(super) fn outlier(case: &Case, positions: &[Position]) -> Option<Outcome> {
     let is_busier = |records: u64| records as f64 * stats.count as f64 >= UNEVEN * stats.total as f64;
     let has_normal_load =
         high.written().is_some() && !high.0.iter().any(|position| at(load, position.partition).is_some_and(is_busier));
-    let finding = high
-        .finding(FindingKind::SlowConsumer)
-        .count("total", Stats::of(&topic.lag).total)
-        .remark_if(has_normal_load, Remark::NormalLoad);
+    let finding = high.finding(FindingKind::SlowConsumer).count("total", Stats::of(&topic.lag).total).remark_if(
+        has_normal_load,
+        if topic.metric() == Metric::Recent { Remark::NormalLoad } else { Remark::NormalTotal },
+    );
     let finding = finding.remark_if(
         owned > 0,
         if owned == high.0.len() { Remark::AllPartitionsLag } else { Remark::OtherPartitionsKeepUp },

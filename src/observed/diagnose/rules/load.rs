@@ -104,10 +104,7 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             } else if client.as_deref().and_then(resolve).is_some_and(|client| !client.id.starts_with("java")) {
                 let wording = if takes_turns {
                     Wording::AlternatingInTurns
-                } else if sample
-                    .as_ref()
-                    .is_some_and(|sample| sample.key.is_none() && sample.key_records == sample.records)
-                {
+                } else if (case.context.is_keyless)(topic) {
                     Wording::AlternatingWithoutKeys
                 } else {
                     Wording::AlternatingByKey

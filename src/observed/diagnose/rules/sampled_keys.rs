@@ -18,6 +18,7 @@ use crate::observed::{
     model::{Metric, ObservedTopic},
     stats::Stats,
 };
+use crate::partitioner::{self, Placement, catalog::resolve};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::SampledKeys, panel: FindingPanel::Load, check };
 
@@ -37,12 +38,25 @@ fn check(case: &Case) -> Vec<Outcome> {
             let finding = Finding::new(FindingKind::ManyKeys).worded(Wording::PartitionExpression);
             Some(Outcome::Problem(finding.about(&topic.name).stats(Stats::of(topic.load())), Confidence::Likely))
         }
+        (Spread::OnePartition, Some(_)) if writes_to_busiest(case, topic) => Some(fixed_by_client(case, topic)),
         (Spread::OnePartition, Some(sample)) if is_pinned(topic, &sample) => Some(pinned(topic, &sample)),
         (Spread::Hot(_) | Spread::OnePartition, Some(sample)) => Some(explain(topic, &sample)),
         (Spread::Starved(_), Some(sample)) if has_few_keys(topic, &sample) => Some(explain(topic, &sample)),
         _ => None,
     });
     outcomes.collect()
+}
+
+/// Whether the client ignores keys, and writes to the one partition that has records.
+fn writes_to_busiest(case: &Case, topic: &ObservedTopic) -> bool {
+    let rule = case.client(topic).as_deref().and_then(resolve).map(|client| client.rule);
+    rule == Some(partitioner::Rule::IgnoresKey(Placement::At(Stats::of(topic.load()).top as u32)))
+}
+
+fn fixed_by_client(case: &Case, topic: &ObservedTopic) -> Outcome {
+    let finding = Finding::new(FindingKind::ManyKeys).worded(Wording::FixedByClient).about(&topic.name);
+    let client = Value::Clients(Vec::from_iter(case.client(topic)));
+    Outcome::Problem(finding.stats(Stats::of(topic.load())).set("client", client), Confidence::Certain)
 }
 
 /// Whether too many keys share a partition for a hash to have put them there.

@@ -82,6 +82,7 @@ const fn note_message(note: Note) -> Option<&'static str> {
         Note::UnfinishedScan => "observed.caveat.unfinished",
         Note::MasterLimit => "observed.caveat.master-limit",
         Note::CrossSlotCommands => "observed.caveat.crossing",
+        Note::CrossSlotTransactions => "observed.caveat.crossing-transactions",
         Note::TruncatedArguments => "observed.caveat.list-cut",
         Note::ValuesDropped => "observed.caveat.values-dropped",
         Note::OneNode => "observed.caveat.one-node",

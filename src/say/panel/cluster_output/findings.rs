@@ -70,6 +70,7 @@ const fn names(wording: Wording) -> [&'static str; 2] {
         Wording::JoinedCountsDiffer => ["joined-counts-differ"; 2],
         Wording::AlternatingWithoutKeys => ["alternating", "alternating-keyless"],
         Wording::PartitionExpression => ["partition-expression"; 2],
+        Wording::FixedByClient => ["pinned", "fixed-partition"],
         Wording::Pinned => ["pinned"; 2],
         Wording::OwnedUnread => ["owned-unread"; 2],
         Wording::SteadyDelay => ["steady-delay"; 2],

@@ -39,6 +39,7 @@ pub(super) const fn message(remark: Remark) -> &'static str {
         Remark::LagChanged => "observed.remark.lag-changed",
         Remark::CatchUpTime => "observed.remark.catch-up",
         Remark::MoreTraffic => "observed.remark.more-traffic",
+        Remark::NormalTotal => "observed.remark.normal-total",
         Remark::NormalLoad => "observed.remark.not-hot",
         Remark::MaybeSlower => "observed.remark.maybe-slower",
         Remark::MaybeNoConsumer => "observed.remark.maybe-no-consumer",

@@ -95,6 +95,9 @@ fn recommendation(messages: &PlanMessages, action_id: &str) -> Sentence {
     let divides_evenly = recommended.consumers > 1 && recommended.count.is_multiple_of(recommended.consumers);
     let explanation = match count_required_by_join(plan) {
         Some(count) if count == recommended.count => "plan.joined",
+        Some(count) if plan.row(count).is_some_and(|row| row.total_consumer_share > recommended.share) => {
+            "plan.joined.improves"
+        }
         Some(_) if divides_evenly && !plan.stable_keys => "plan.joined.multiple",
         Some(_) => "plan.joined.above",
         None if divides_evenly && !messages.uses_key_load() => "plan.multiple",
@@ -118,7 +121,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let plan = messages.plan;
     let recommends = plan.has_recommendation();
     let worsens = plan.current.is_some_and(|current| current.share < plan.recommended.share);
-    let is_in_headline = matches!(voice.report.reservation(voice.panel), Some(Reservation::SpareConsumers(..)));
+    let reservation = voice.report.reservation(voice.panel);
+    let is_in_headline = matches!(reservation, Some(Reservation::SpareConsumers(..)));
     let leaves_idle = plan.recommended.consumers > plan.recommended.count && !is_in_headline;
     let limits = messages.caveat(&[
         (recommends && leaves_idle && plan.reason_kind() != PlanReason::ShareGroup, "plan.idle"),
@@ -126,7 +130,7 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         (recommends && plan.reason_kind() == PlanReason::Lucky, "plan.reason.lucky"),
         (recommends && plan.reason_kind() == PlanReason::Expected, "plan.reason.expected"),
         (plan.reason_kind() == PlanReason::ShareGroup, "plan.reason.share-group"),
-        (recommends && is_tight(plan), "plan.tight"),
+        (recommends && is_tight(plan) && reservation != Some(Reservation::NoHeadroom), "plan.tight"),
         (plan.if_stable.is_some(), "plan.ifStable"),
         (has_only_rate_or_capacity(plan), "plan.incomplete"),
     ]);

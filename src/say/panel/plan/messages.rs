@@ -123,6 +123,9 @@ fn recommendation_values(voice: &Voice, plan: &PlanReport) -> Placeholders {
         high = voice.percent(random_key_sets.high),
         last = highest_candidate_count,
         required = partitions_phrase(voice, super::headline::count_required_by_join(plan).unwrap_or(0)),
+        requiredShare = voice.percent(
+            super::headline::count_required_by_join(plan).and_then(|count| Some(plan.row(count)?.total_consumer_share))
+        ),
     ])
 }
 

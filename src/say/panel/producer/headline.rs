@@ -11,7 +11,9 @@ use crate::{
         join::{Cause, Join},
         topic::{Fault, TopicFacts},
     },
+    partitioner::{Rule, catalog::resolve},
     report::{
+        Origin,
         evidence::{Candidate, Found, Telling},
         panel::producer::{ProducerAnswer, Producers, answer, matching_share, producers},
     },
@@ -102,7 +104,7 @@ fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTop
     }
     match producers(identification) {
         Producers::NoKeys => no_keys(voice, &name, identification),
-        Producers::TooFewKeys => too_few_keys(voice, &name, identification),
+        Producers::TooFewKeys => with_refuted_setting(voice, topic, too_few_keys(voice, &name, identification)),
         Producers::NoPartitionerFits => no_partitioner_fits(voice, &name, identification),
         Producers::One(producer) => Sentence::new(
             one_producer(voice, &name, producer, identification.records_with_key()),
@@ -111,7 +113,7 @@ fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTop
         // The lead names only two producers, and the shares list them all.
         Producers::Several(first, second) => Sentence::new(
             two_producers(voice, &name, [first, second], identification),
-            producer_shares(voice, topic, identification),
+            Text::join([same_hash(voice, [first, second]), producer_shares(voice, topic, identification)]),
         ),
     }
 }
@@ -124,6 +126,34 @@ fn no_keys(voice: &Voice, topic: &str, Found { coverage, .. }: &Found) -> Senten
         _ => ("producer.emptyOrNullKeys", Text::default()),
     };
     Sentence::new(voice.message_with(id, &values![topic = topic]), rest)
+}
+
+/// One record cannot identify a client, but it can refute the one that the user named.
+fn with_refuted_setting(voice: &Voice, Topic { id, settings, .. }: Topic, undecided: Sentence) -> Sentence {
+    let report = voice.report;
+    let is_set = [Setting::Client(id), Setting::Partitions(id)]
+        .into_iter()
+        .all(|setting| report.origin(setting) != Origin::Assumed);
+    let is_only_sample = report.evidence_of(id.other()).is_none();
+    if !(report.settings.is_own && is_set && is_only_sample && report.evidence.judgement.contradicts_settings) {
+        return undecided;
+    }
+    let values = values![topic = voice.topic_name(settings), client = voice.client_name(settings)];
+    let rest = Text::join([voice.message("producer.refuted.rest"), undecided.rest]);
+    Sentence::new(voice.message_with("producer.refuted", &values), rest)
+}
+
+/// How two clients with the same hash differ; nothing if their hashes do.
+fn same_hash(voice: &Voice, producers: [&Candidate; 2]) -> Text {
+    match producers.map(|producer| resolve(&producer.client).map(|client| client.rule)) {
+        [Some(Rule::Hash(hash, reduction)), Some(Rule::Hash(other, other_reduction))]
+            if hash == other && reduction != other_reduction =>
+        {
+            let [a, b] = producers.map(|producer| client_name(voice, producer));
+            voice.message_with("because.sign", &values![a = a, b = b])
+        }
+        _ => Text::default(),
+    }
 }
 
 /// Says that the sample is too small, and which or how many more keys would identify the client.

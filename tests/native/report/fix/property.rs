@@ -156,6 +156,10 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
     match verdict.tone {
         // A plan has a command for a new topic, and for a selected count.
         "on" => assert!(verdict.fixes.is_empty() || report.plan.is_some(), "{context}"),
+        // The headline has the condition under which this join works.
+        "off" if headline.starts_with("The join works if the lookup drops") => {
+            assert!(verdict.fixes.is_empty(), "{context}")
+        }
         "off" => assert!(!verdict.fixes.is_empty() || verdict.advice.is_some(), "{context}"),
         _ => {}
     }
