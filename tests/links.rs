@@ -216,14 +216,34 @@ fn owned<'a>(ids: impl IntoIterator<Item = &'a str>) -> Vec<String> {
     ids.into_iter().map(str::to_owned).collect()
 }
 
+/// Adds a row for each new client to the first table. It never changes a row.
+fn pin_new_clients(clients: &[String]) {
+    let text = file("tests/links/ids.txt");
+    let (link, rows) = &blocks(&text)[0];
+    let mut added = Vec::new();
+    for id in clients.iter().filter(|id| rows.iter().all(|(held, _)| held != id)) {
+        let report = report_of(&link.replace("<id>", id));
+        let values = rows[0].1.split(' ').map(|pointer| report.pointer(pointer).unwrap_or(&Value::Null).to_string());
+        added.push(format!("\n  {id:63} {}", values.collect::<Vec<_>>().join(" ")));
+    }
+    if !added.is_empty() {
+        let end = text.find(link).and_then(|start| Some(start + text[start..].find("\n\n")?)).unwrap();
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links/ids.txt");
+        fs::write(path, [&text[..end], &added.concat(), &text[end..]].concat()).unwrap();
+    }
+}
+
 #[test]
 fn every_id_is_held() {
-    let text = file("tests/links/ids.txt");
-    let tables = blocks(&text);
     let mut clients = owned(ALL.iter().map(|row| row.id).chain(ALIASES.iter().map(|alias| alias.id)));
     for alias in ALIASES {
         clients.extend(alias.offers.iter().map(|offer| format!("{}/{}", alias.id, offer.row)));
     }
+    if std::env::var_os("BLESS").is_some() {
+        pin_new_clients(&clients);
+    }
+    let text = file("tests/links/ids.txt");
+    let tables = blocks(&text);
     // With how many of each there were in the first release.
     let kinds = [
         ("a.client", 194, clients),

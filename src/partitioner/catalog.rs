@@ -43,9 +43,6 @@
 //! # Sources
 //!
 //! The entries follow each client's own code. In the repository, `tests/vectors/clients/README.md` says which versions were run and how.
-//!
-//! To add a client, add a row to the file for its language or kind, and its vectors to `tests/vectors/clients`; a test reports what is
-//! missing. A row can inherit the fields that it shares with another.
 
 use super::{Handling, Partitioner, Placement, Rule, Takes};
 
@@ -53,6 +50,12 @@ pub mod alias;
 mod aliases;
 pub mod choice;
 mod erlang;
+#[cfg(feature = "report")]
+#[cfg_attr(
+    not(all(feature = "say", feature = "data")),
+    allow(dead_code, reason = "each feature reads its own columns")
+)]
+pub(crate) mod facts;
 mod go;
 mod javascript;
 mod jvm;
@@ -66,8 +69,6 @@ mod ruby;
 mod rust;
 
 pub use alias::{ALIASES, Alias, Offer, stock_format, writes};
-#[cfg(feature = "report")]
-pub(crate) use aliases::ALTERNATIVES;
 pub use choice::{offered_as, offers, resolve};
 pub use jvm::JAVA;
 pub use library::{NameError, client_id};
@@ -101,8 +102,6 @@ pub const ROWS: &[Row] = &rows();
 
 /// The [`Partitioner`] of every entry in [`ROWS`], in the same order.
 ///
-/// It is a separate list so that a program that only computes partitions does not link the catalog's descriptive strings.
-///
 /// ```
 /// use copartition::partitioner::{ALL, JAVA};
 ///
@@ -118,7 +117,7 @@ pub const ALL: &[Partitioner] = &partitioners();
 /// ```
 pub const COMPARED: &str = "2026-12-20";
 
-/// Display names, as `(package name, official name)`, for clients whose [`Row::client`] is a package name.
+/// Display names, as `(package name, official name)`, for clients whose [`Row::client`] is a package name. New clients are not added.
 ///
 /// ```
 /// use copartition::partitioner::catalog::NAMES;

@@ -9,11 +9,9 @@ use super::{
     placed::{fixed_partition, key_column_b},
 };
 use crate::order::OrderBy;
+use crate::partitioner::catalog::facts::common_defaults;
 use crate::scenario::{Client, Scenario, Setting, Topic, TopicId};
 
-/// One client for each widespread default: murmur2, CRC-32, FNV-1a and round-robin.
-pub(crate) const COMMON_CLIENTS: [&str; 4] =
-    ["java", "librdkafka-consistent-random", "sarama-hash", "kafka-go-round-robin"];
 const MAX_KEYS: usize = 1_000;
 /// The number of generated keys, if the user has none.
 const SAMPLE_KEYS: usize = 100;
@@ -85,10 +83,11 @@ pub(super) fn report(scenario: &Scenario, report: &Report, missing: &[Setting]) 
 
 /// A known client takes the place of the common one with its partitioner, or else of the last.
 fn candidates(known: Option<&Client>) -> Vec<Client> {
-    let mut clients: Vec<_> = COMMON_CLIENTS.into_iter().filter_map(Client::from_id).collect();
+    let mut clients: Vec<_> = common_defaults().into_iter().filter_map(|common| Client::from_id(common.id)).collect();
     if let Some(known) = known {
         let same = clients.iter().position(|client| client.partitioner().rule == known.partitioner().rule);
-        clients[same.unwrap_or(COMMON_CLIENTS.len() - 1)].clone_from(known);
+        let index = same.unwrap_or(clients.len() - 1);
+        clients[index].clone_from(known);
     }
     clients
 }

@@ -1,8 +1,8 @@
-//! The settings that an answer depends on. Each panel declares its own with these functions, and `assumption` applies the rule.
+//! The settings that an answer depends on. Each panel declares its own with these functions, and `assumptions` applies the rule.
 
 use alloc::vec::Vec;
 
-use super::{Report, conditions::is_needed, kind::CheckKind};
+use super::{Report, assumptions::Policy, conditions::is_needed, kind::CheckKind};
 use crate::{
     judge::join::by_counts,
     key::Format,
@@ -65,16 +65,22 @@ pub(super) fn routing(report: &Report, topics: &[TopicId], need: Need) -> Vec<De
 }
 
 /// What decides whether a join of these topics works, besides the counts. `need` applies unless the join fails anyway.
-pub(super) fn join(report: &Report, topics: &[TopicId], need: Need) -> Vec<Dependency> {
-    join_of_kind(report, report.settings.join_kind(), topics, need)
+pub(super) fn join(report: &Report, policy: Policy, topics: &[TopicId], need: Need) -> Vec<Dependency> {
+    join_of_kind(report, policy, report.settings.join_kind(), topics, need)
 }
 
 /// The same for another kind of join than the scenario's.
-pub(super) fn join_of_kind(report: &Report, join: Join, topics: &[TopicId], need: Need) -> Vec<Dependency> {
+pub(super) fn join_of_kind(
+    report: &Report,
+    policy: Policy,
+    join: Join,
+    topics: &[TopicId],
+    need: Need,
+) -> Vec<Dependency> {
     if join == Join::None {
         return routing(report, topics, Need::Detail);
     }
-    let need = if join_fails_regardless(report) { need.min(Need::Fix) } else { need };
+    let need = if join_fails_regardless(report, policy) { need.min(Need::Fix) } else { need };
     let need_if = |is_decisive: bool| if is_decisive { need } else { Need::Detail };
     let compares_bytes = is_needed(CheckKind::Key, join);
     // The usual key format is only named. But a difference from a format that nobody gave would be a guess.
@@ -113,23 +119,34 @@ fn has_schema(report: &Report, topic: TopicId) -> bool {
 }
 
 /// Whether the known values alone break the join.
-fn join_fails_regardless(report: &Report) -> bool {
-    counts_differ(report)
-        || report.verdict.failed().any(|check| check != CheckKind::Consumers && is_decided(report, check))
+fn join_fails_regardless(report: &Report, policy: Policy) -> bool {
+    let breaks = |check| check != CheckKind::Consumers && is_decided_under(report, policy, check);
+    counts_differ_under(report, policy) || report.verdict.failed().any(breaks)
 }
 
 /// Whether topics that are joined by key are known to have different partition counts.
-pub(crate) fn counts_differ(report: &Report) -> bool {
-    let known = topics(report, |topic| !report.is_unset(Setting::Partitions(topic)));
+pub(super) fn counts_differ_under(report: &Report, policy: Policy) -> bool {
+    let known = topics(report, |topic| !policy.is_unset(report, Setting::Partitions(topic)));
     let counts = known.into_iter().map(|topic| Some(report.topic_summary(topic).partitions));
     report.settings.is_joined_by_key() && by_counts(counts).is_broken()
 }
 
-/// Whether a check of co-partitioning has the same result whatever the unset values are. Two default key formats count as equal.
+#[cfg(feature = "say")]
+pub(crate) fn counts_differ(report: &Report) -> bool {
+    counts_differ_under(report, report.origins.policy)
+}
+
+#[cfg(feature = "say")]
 pub(crate) fn is_decided(report: &Report, check: CheckKind) -> bool {
+    is_decided_under(report, report.origins.policy, check)
+}
+
+/// Whether a check of co-partitioning has the same result whatever the unset values are. Two default key formats count as equal.
+pub(super) fn is_decided_under(report: &Report, policy: Policy, check: CheckKind) -> bool {
     let settings = &report.settings;
     let compared = compared_topics(report);
-    let are_set = |setting: fn(TopicId) -> Setting| compared.iter().all(|topic| !report.is_unset(setting(*topic)));
+    let is_set = |setting| !policy.is_unset(report, setting);
+    let are_set = |setting: fn(TopicId) -> Setting| compared.iter().all(|topic| is_set(setting(*topic)));
     match check {
         CheckKind::Count => are_set(Setting::Partitions),
         CheckKind::Key if settings.a.key != settings.b.key || settings.a.salt != settings.b.salt => true,
@@ -137,20 +154,16 @@ pub(crate) fn is_decided(report: &Report, check: CheckKind) -> bool {
             are_set(Setting::Format)
         }
         CheckKind::Key => !has_schema(report, TopicId::A) || are_set(Setting::Schema),
-        CheckKind::Partitioner if settings.join_kind() == Join::ForeignKey => {
-            !report.is_unset(Setting::Client(TopicId::B))
-        }
+        CheckKind::Partitioner if settings.join_kind() == Join::ForeignKey => is_set(Setting::Client(TopicId::B)),
         CheckKind::Partitioner => {
-            are_set(Setting::Client) || compared.iter().any(|topic| matches_no_client(report, *topic))
+            are_set(Setting::Client)
+                || compared.iter().any(|topic| is_set(Setting::Client(*topic)) && !hashes_keys(report, *topic))
         }
         // A share group has no assignment at any size.
-        CheckKind::Consumers => settings.is_share_group() || !report.is_unset(Setting::Consumers),
+        CheckKind::Consumers => settings.is_share_group() || is_set(Setting::Consumers),
     }
 }
 
-/// Whether a topic's client is known, and ignores keys or is not simulated.
-fn matches_no_client(report: &Report, topic: TopicId) -> bool {
-    let hashes_keys =
-        resolve(report.topic_summary(topic).client).is_some_and(|client| matches!(client.rule, Rule::Hash(..)));
-    !hashes_keys && !report.is_unset(Setting::Client(topic))
+fn hashes_keys(report: &Report, topic: TopicId) -> bool {
+    resolve(report.topic_summary(topic).client).is_some_and(|client| matches!(client.rule, Rule::Hash(..)))
 }

@@ -19,7 +19,6 @@ pub(super) mod edit;
 pub(crate) mod group;
 mod kind;
 #[cfg_attr(not(feature = "say"), allow(dead_code, reason = "only `say` shows settings"))]
-mod library;
 pub(super) mod pair;
 mod prerequisite;
 pub(crate) mod shell;
@@ -202,6 +201,12 @@ impl Fix {
     /// Whether it adds partitions to an existing topic. Kafka cannot remove them, and nothing else makes a fix irreversible.
     pub(crate) const fn adds_partitions(&self) -> bool {
         !self.reversible
+    }
+
+    /// Whether its command creates or alters a topic. Any option of a plan can include a resize.
+    pub(super) fn has_topic_command(&self) -> bool {
+        let resizes = matches!(self.kind(), FixKind::NewTopic | FixKind::MorePartitions | FixKind::Rollout);
+        (resizes || self.target() == Target::Capacity) && !self.command.is_empty()
     }
 
     pub(crate) fn kind(&self) -> FixKind {

@@ -21,7 +21,7 @@ use super::{
 use crate::report::kind::{MappingLayout, PlacementKind};
 use crate::{
     cache::Resumable,
-    partitioner::{Partitioner, catalog::resolve},
+    partitioner::{Partitioner, Rule, catalog::facts::common_defaults},
     scenario::{Scenario, Table},
 };
 
@@ -404,11 +404,10 @@ pub(super) fn mapping(placements: &Placements, alignment: &AlignmentReport) -> M
 
 /// The partition of the heaviest key with each common partitioner but the topic's own; `None` unless that is one of them.
 fn other_partitioners(placements: &Placements) -> Option<Vec<(&'static str, u32)>> {
-    const COMMON: [&str; 3] = ["java", "librdkafka-consistent-random", "sarama-hash"];
     let topic = &placements.scenario.a;
     let bytes = topic.serializer().bytes(placements.ranked().keys().next()?.key).ok()?;
-    let (own, others): (Vec<_>, Vec<_>) =
-        COMMON.into_iter().filter_map(resolve).partition(|common| common.rule == topic.partitioner().rule);
+    let hashing = common_defaults().into_iter().filter(|common| matches!(common.rule, Rule::Hash(..)));
+    let (own, others): (Vec<_>, Vec<_>) = hashing.partition(|common| common.rule == topic.partitioner().rule);
     let place = |other: &Partitioner| {
         Some((other.id, fixed_partition(topic.shards.place(other, Some(&bytes), topic.partitions))?))
     };

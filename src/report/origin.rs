@@ -3,7 +3,7 @@
 use alloc::collections::BTreeSet;
 use serde::Serialize;
 
-use super::Report;
+use super::{Report, assumptions::Policy};
 use crate::{
     observed::Field,
     scenario::{Scenario, Setting, TopicId},
@@ -33,12 +33,13 @@ pub struct Origins {
     #[serde(skip)]
     pub(super) taken: BTreeSet<Setting>,
     #[serde(skip)]
-    is_as_given: bool,
+    pub(super) policy: Policy,
 }
 
 impl Origins {
     pub(super) fn new(scenario: &Scenario, report: &Report) -> Self {
-        let mut origins = Self { is_as_given: scenario.is_as_given(), ..Self::default() };
+        let policy = if scenario.is_as_given() { Policy::AsGiven } else { Policy::Ask };
+        let mut origins = Self { policy, ..Self::default() };
         for setting in scenario.settings() {
             if is_in_records(scenario, report, setting) || is_in_cluster_output(scenario, report, setting) {
                 origins.observed.insert(setting);
@@ -76,16 +77,6 @@ impl Report {
         } else {
             Origin::Given
         }
-    }
-
-    /// Whether a setting has only a placeholder: it is assumed in the user's own scenario, and does not count as given.
-    pub(crate) fn is_unset(&self, setting: Setting) -> bool {
-        self.settings.is_own && self.origin(setting) == Origin::Assumed && !self.origins.taken.contains(&setting)
-    }
-
-    /// Whether the report is of a list of keys whose assumed values [count as given](super::as_given).
-    pub(crate) const fn is_as_given(&self) -> bool {
-        self.origins.is_as_given
     }
 }
 

@@ -27,7 +27,7 @@ use alloc::{boxed::Box, vec::Vec};
 
 use super::{
     Answer, Fix, Report,
-    assumption::Unset,
+    assumptions::{Policy, Unset},
     context::Context,
     dependency::{self, Dependency, Need},
     fix::FixVerifier,
@@ -70,7 +70,7 @@ pub(super) struct PanelModel {
     /// Its answer. This is also called while another panel is open, when its own section may be missing.
     pub answer: fn(&Report) -> Signed,
     /// The settings that its answer depends on, and what each is needed for.
-    pub dependencies: fn(&Report) -> Vec<Dependency>,
+    pub dependencies: fn(&Report, Policy) -> Vec<Dependency>,
     /// Whether its answer depends on the traffic of the whole topic, which a capped or partial sample does not show.
     pub needs_whole_topic: fn(&Report) -> bool,
     /// Its verified fixes, for [`Report::panel_fixes`].
@@ -96,7 +96,7 @@ const DEFAULT: PanelModel = PanelModel {
     analyze: |_| Ok(None),
     // Placeholders: every panel overrides these two.
     answer: |_| Signed::NO_KEYS,
-    dependencies: |_| Vec::new(),
+    dependencies: |_, _| Vec::new(),
     needs_whole_topic: |_| false,
     fixes: |_, _| Ok(Vec::new()),
     offered_fixes: panel_fixes_if_problem,
@@ -167,11 +167,15 @@ pub(crate) fn offered(report: &Report) -> Vec<&Fix> {
 
 /// The settings that a panel's answer depends on, sorted.
 pub(crate) fn dependencies(report: &Report, panel: Panel) -> Vec<Dependency> {
+    dependencies_under(report, report.origins.policy, panel)
+}
+
+pub(super) fn dependencies_under(report: &Report, policy: Policy, panel: Panel) -> Vec<Dependency> {
     let mut all = match report.observations() {
         // Observed values depend on no setting, but a load that is computed from keys and charted beside them does.
         Some(diagnosis) if diagnosis.charts_computed_load() => dependency::routing(report, &[TopicId::A], Need::Detail),
         Some(_) => Vec::new(),
-        None => (model(answering(report, panel)).dependencies)(report),
+        None => (model(answering(report, panel)).dependencies)(report, policy),
     };
     if all.iter().any(|dependency| dependency.setting.topic() == Some(TopicId::B)) {
         all.push(Need::Detail.of(Setting::Topics));
@@ -182,7 +186,7 @@ pub(crate) fn dependencies(report: &Report, panel: Panel) -> Vec<Dependency> {
 
 /// Those of a panel's dependencies that have only a placeholder.
 pub(crate) fn unset(report: &Report, panel: Panel) -> Unset {
-    Unset::among(if report.settings.is_own { dependencies(report, panel) } else { Vec::new() }, report)
+    report.origins.policy.unset(report, panel)
 }
 
 /// Whether a panel needs the traffic of the whole topic, and the keys are a sample that does not show it.

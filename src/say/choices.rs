@@ -13,13 +13,17 @@
 //! ```
 
 use alloc::{borrow::ToOwned, format, string::String, vec::Vec};
+use core::slice;
 use serde::Serialize;
 
 use super::{names, words::Words};
 use crate::{
     assignor::{self, Assignor},
     order::OrderBy,
-    partitioner::catalog::{self, ALIASES, Alias, Group, Offer, ROWS, Row},
+    partitioner::catalog::{
+        self, ALIASES, Alias, Group, Offer, ROWS, Row,
+        facts::{self, CLIENTS, Language},
+    },
     scenario::consumers::SHARE_GROUP,
 };
 
@@ -83,95 +87,6 @@ pub struct AssignorName {
     pub short: String,
 }
 
-/// Each programming language, with the prefixes of its clients' display names, in menu order. The catalog does not record a client's
-/// language. A client that is not listed counts as a tool.
-const PROGRAMMING_LANGUAGES: &[(&str, &[&str])] = &[
-    (
-        "Java",
-        &[
-            "Java",
-            "Kafka Streams",
-            "Kafka Connect",
-            "Spring Kafka",
-            "Spring",
-            "ksqlDB",
-            "Debezium",
-            "Vert.x",
-            "Quarkus",
-            "SmallRye",
-            "Camel",
-            "Pekko",
-            "Akka",
-            "Flink",
-            "Spark",
-        ],
-    ),
-    (
-        "Python",
-        &["confluent-kafka-python", "kafka-python", "aiokafka", "FastStream", "Faust", "Quix", "pykafka", "afkak"],
-    ),
-    ("Go, Golang", &["Sarama", "kafka-go", "franz-go", "confluent-kafka-go", "Watermill"]),
-    (
-        "JavaScript, TypeScript, Node.js",
-        &["KafkaJS", "confluent-kafka-javascript", "node-rdkafka", "@platformatic", "kafka-node", "no-kafka"],
-    ),
-    (".NET, C#", &["confluent-kafka-dotnet"]),
-    ("C, C++", &["librdkafka"]),
-    ("PHP", &["php-rdkafka"]),
-    ("Ruby", &["ruby-kafka", "rdkafka-ruby", "Karafka", "WaterDrop"]),
-    ("Rust", &["kafka (Rust crate)", "rskafka", "samsa", "rust-rdkafka", "krafka"]),
-    ("Elixir, Erlang", &["kafka_ex", "Kaffe", "brod", "wolff"]),
-    ("Lua", &["lua-"]),
-];
-
-/// The section of the partitioner menu that a client is listed in.
-#[derive(Clone, Copy)]
-enum MenuSection {
-    /// A client that [`PROGRAMMING_LANGUAGES`] lists, and its position there.
-    Language {
-        language_index: usize,
-        client_index: usize,
-    },
-    Tools,
-    CustomPartitioner,
-    NotKafka,
-}
-
-impl MenuSection {
-    /// The section for a client's display name. Only the custom partitioner's name is localized; all others are proper names.
-    fn of_kafka_client(title: &str, words: &Words) -> Self {
-        if title == words.text("client.custom") {
-            return Self::CustomPartitioner;
-        }
-        for (language_index, (_, prefixes)) in PROGRAMMING_LANGUAGES.iter().enumerate() {
-            if let Some(client_index) = prefixes.iter().position(|prefix| title.starts_with(prefix)) {
-                return Self::Language { language_index, client_index };
-            }
-        }
-        Self::Tools
-    }
-
-    /// Clients are in the order of [`PROGRAMMING_LANGUAGES`]. All others tie for the last place, and so keep their order.
-    fn sort_key(self) -> (usize, usize) {
-        match self {
-            Self::Language { language_index, client_index } => (language_index, client_index),
-            Self::Tools | Self::CustomPartitioner | Self::NotKafka => (PROGRAMMING_LANGUAGES.len(), 0),
-        }
-    }
-
-    fn name(self, words: &Words) -> String {
-        match self {
-            Self::Language { language_index, .. } => PROGRAMMING_LANGUAGES[language_index].0.to_owned(),
-            // "Pipelines and tools"
-            Self::Tools => words.text("language.tools"),
-            // "Custom"
-            Self::CustomPartitioner => words.text("language.own"),
-            // "Other systems"
-            Self::NotKafka => words.text("language.others"),
-        }
-    }
-}
-
 /// An option, and the title of the group that it belongs in.
 struct MenuItem {
     group_title: String,
@@ -199,15 +114,44 @@ pub fn assignor_names(words: &Words) -> Vec<AssignorName> {
 
 /// Every partitioner, grouped by client. Clients are sorted by programming language, followed by tools and non-Kafka systems.
 pub fn partitioners(words: &Words) -> Vec<SaidGroup> {
-    let mut clients = Vec::new();
-    for client in partitioners_by_client(Group::Kafka, words) {
-        clients.push((MenuSection::of_kafka_client(&client.title, words), client));
+    let language = |client: &SaidGroup| {
+        let index = facts::position(&client.options.first()?.id)?;
+        Some((index, CLIENTS[index].language?.title))
+    };
+    let mut clients = partitioners_by_client(Group::Kafka, words);
+    clients.order_by_key(|client| language(client).map_or(CLIENTS.len(), |(index, _)| index));
+    for client in &mut clients {
+        let section = if client.title == words.text("client.custom") { "language.own" } else { "language.tools" };
+        client.language = language(client).map_or_else(|| words.text(section), |(_, title)| title.to_owned());
     }
-    for client in partitioners_by_client(Group::NotKafka, words) {
-        clients.push((MenuSection::NotKafka, client));
-    }
-    clients.order_by_key(|(section, _)| section.sort_key());
-    clients.into_iter().map(|(section, client)| SaidGroup { language: section.name(words), ..client }).collect()
+    let others = partitioners_by_client(Group::NotKafka, words).into_iter();
+    clients.extend(others.map(|client| SaidGroup { language: words.text("language.others"), ..client }));
+    clients
+}
+
+/// The ids of the common clients of a programming language, such as `Go` or `typescript`; empty for any other name.
+pub fn clients_of_language(name: &str) -> Vec<&'static str> {
+    let is_named = |language: &Language| language.names.iter().any(|known| known.eq_ignore_ascii_case(name));
+    let rows = CLIENTS.iter().filter(|row| row.language.is_some_and(is_named));
+    let mut suggested: Vec<_> = rows.filter_map(|row| Some((row.suggested?, slice::from_ref(&row.id)))).collect();
+    suggested.order_by_key(|((rank, _), _)| *rank);
+    suggested.into_iter().flat_map(|((_, ids), own)| if ids.is_empty() { own } else { ids }).copied().collect()
+}
+
+/// The titles of the clients that are named before the others with the same answer.
+#[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+pub(crate) fn leading_clients(words: &Words) -> Vec<String> {
+    let ids = facts::common().into_iter().filter(|id| facts::quirks(id).contains(&facts::Quirk::Leads));
+    ids.map(|id| names::title(id, words)).collect()
+}
+
+/// The other well-known libraries whose default partitioner hashes keys as this client does.
+#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+pub(crate) fn libraries_like(client: &str, words: &Words) -> Vec<String> {
+    let hashing =
+        |id| Some(catalog::resolve(id)?.rule).filter(|rule| matches!(rule, crate::partitioner::Rule::Hash(..)));
+    let is_like = |id: &&'static str| *id != client && hashing(id).is_some() && hashing(id) == hashing(client);
+    facts::common().into_iter().filter(is_like).map(|id| names::client(id, words)).collect()
 }
 
 /// The partitioners of either Kafka or the other systems: those of the libraries, then those of the products built on them.
@@ -303,4 +247,29 @@ fn grouped(items: Vec<MenuItem>) -> Vec<SaidGroup> {
         }
     }
     groups
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{CLIENTS, Words, catalog, clients_of_language, facts, libraries_like, names};
+    use crate::scenario::Lang;
+
+    #[test]
+    fn libraries_are_grouped_by_their_default_partitioner() {
+        let like = |client| libraries_like(client, &Words::of(Lang::En)).join(", ");
+        assert_eq!(like("java"), "Spring Kafka, KafkaJS ≥ 2.0.0, kafka-python, franz-go");
+        assert!(like("librdkafka-consistent-random").starts_with("confluent-kafka-python, "));
+        assert_eq!(like("sarama-round-robin"), "");
+    }
+
+    #[test]
+    fn the_facts_agree_with_the_catalog() {
+        assert_eq!(facts::common().len(), CLIENTS.iter().filter(|row| row.common.is_some()).count());
+        assert!(catalog::NAMES.iter().all(|(package, name)| names::library_name(package) == *name));
+        for row in CLIENTS {
+            assert!(row.spelling.is_none() || catalog::resolve(row.id).is_some(), "{}", row.id);
+            let suggested = row.language.map(|language| clients_of_language(language.names[0])).unwrap_or_default();
+            assert!(suggested.into_iter().all(|id| catalog::client_id(id).is_ok()), "{}", row.id);
+        }
+    }
 }

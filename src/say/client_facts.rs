@@ -6,7 +6,13 @@ use serde::Serialize;
 
 use super::{Text, Words, names, producers};
 use crate::{
-    partitioner::{JAVA, Partitioner, Placement, Rule, catalog},
+    partitioner::{
+        JAVA, Partitioner, Placement, Rule,
+        catalog::{
+            self,
+            facts::{Quirk, quirks},
+        },
+    },
     report::{is_computed, kind::PlacementKind},
 };
 
@@ -97,7 +103,9 @@ fn without_key(partitioner: &Partitioner, words: &Words) -> Option<String> {
         Ok(_) => Some(words.text("facts.null.hashed")),
         Err(Placement::NotComputed) => None,
         // librdkafka keeps its random choice for `sticky.partitioning.linger.ms`.
-        Err(Placement::Random) if partitioner.id.starts_with("librdkafka-") => Some(words.text("facts.null.linger")),
+        Err(Placement::Random) if quirks(partitioner.id).contains(&Quirk::Batches("burst.librdkafka")) => {
+            Some(words.text("facts.null.linger"))
+        }
         Err(placement) => Some(placed(placement, words)),
     }
 }

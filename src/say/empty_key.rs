@@ -2,7 +2,13 @@
 
 use super::{SaidFix, Text, Voice};
 use crate::{
-    partitioner::{Placement, catalog::resolve},
+    partitioner::{
+        Placement,
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve,
+        },
+    },
     scenario::partitions,
 };
 
@@ -24,6 +30,5 @@ pub(super) fn fix(voice: &Voice) -> Option<SaidFix> {
 fn would_spread_null(voice: &Voice) -> Option<bool> {
     let topic = voice.report.settings.topic(voice.report.topic_with_hot_empty_key()?);
     let placement = resolve(&topic.client).map(|partitioner| partitioner.place(None, partitions(topic.partitions)));
-    // Goka's key is always a string.
-    Some(topic.client != "goka" && !matches!(placement, Some(Placement::At(_))))
+    Some(!quirks(&topic.client).contains(&Quirk::AlwaysKeyed) && !matches!(placement, Some(Placement::At(_))))
 }

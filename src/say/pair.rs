@@ -12,7 +12,10 @@ use crate::{
     key::Format,
     partitioner::{
         Partitioner, Rule,
-        catalog::{resolve, stock_format},
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve, stock_format,
+        },
     },
     report::{
         Report, TopicSettings,
@@ -377,7 +380,9 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
         _ if has_different_ranges(voice) => "fix.ranges",
         // "A custom partitioner is not simulated. Make it hash the same bytes in the same way."
         _ if !both_are_simulated => "fix.custom",
-        _ if [&settings.a, &settings.b].iter().any(|topic| topic.client == "goka") => "fix.gokaHasher",
+        _ if [&settings.a, &settings.b].iter().any(|topic| quirks(&topic.client).contains(&Quirk::TakesHasher)) => {
+            "fix.gokaHasher"
+        }
         // No setting makes the partitioners agree: "Compute the partition in the producer, or use another client."
         _ => "fix.byHand",
     };

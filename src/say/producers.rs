@@ -6,6 +6,7 @@ use super::{Block, Note, Text, Voice, Words, names};
 use crate::{
     key::Format,
     observed::diagnose::{Finding, FindingKind, Remark, Value},
+    partitioner::catalog::facts::{Quirk, quirks},
     report::fix::command::key_schema,
     scenario::Panel,
 };
@@ -38,10 +39,9 @@ fn clients_note(voice: &Voice) -> Option<Note> {
 
 /// The versions that the result is for, if a producer has changed its hash. Source: `elastic/beats`, pull request 25048.
 pub(super) fn versions(voice: &Voice) -> Text {
-    let is_beats =
-        voice.topics().any(|topic| matches!(names::product_id(&topic.settings.client), "beats" | "filebeat"));
+    let has_changed = voice.topics().any(|topic| quirks(&topic.settings.client).contains(&Quirk::ChangedHash));
     let hashes_keys = voice.panel != Panel::Redis && !voice.report.has_no_records();
-    if is_beats && hashes_keys { voice.message("caveat.beats") } else { Text::default() }
+    if has_changed && hashes_keys { voice.message("caveat.beats") } else { Text::default() }
 }
 
 /// The catalog's remark on a product, or else on the partitioner that it selects. Only some have one.

@@ -257,7 +257,7 @@ mod tests {
             ),
             (
                 "topics=2&b=6&join=keyed&rows=x&a.client=aiokafka&b.client=aiokafka&members=4&panel=consumers",
-                "The default of aiokafka, RoundRobinPartitionAssignor,",
+                "The result differs with aiokafka’s default, RoundRobin",
             ),
             ("patterns=user-<1..9000>&panel=plan&assumed=members", "For an assumed group of 3, keep 6 partitions."),
         ] {

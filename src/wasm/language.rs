@@ -9,7 +9,7 @@ use super::all;
 #[cfg(feature = "data")]
 use crate::{data::Reading, say::SaidReading};
 use crate::{
-    say::{AssignorName, ClientFacts, ClientName, SaidGroup, Words, choices, libraries},
+    say::{AssignorName, ClientFacts, ClientName, SaidGroup, Words, choices},
     scenario::Lang,
 };
 
@@ -49,7 +49,7 @@ impl Language {
 
     /// The other well-known libraries that partition keys as this client does.
     pub fn libraries(&self, client: &str) -> Vec<String> {
-        libraries::like(client, &self.0)
+        choices::libraries_like(client, &self.0)
     }
 
     /// What the catalog knows about a client; `undefined` for an unknown id.
@@ -66,6 +66,12 @@ impl Language {
     #[wasm_bindgen(js_name = clientNames)]
     pub fn client_names(&self) -> Result<Vec<Ts<ClientName>>, JsError> {
         all(&choices::client_names(&self.0))
+    }
+
+    /// The titles of the clients that are named first.
+    #[wasm_bindgen(js_name = leadingClients)]
+    pub fn leading_clients(&self) -> Vec<String> {
+        choices::leading_clients(&self.0)
     }
 
     /// The display name of each assignor.

@@ -75,9 +75,9 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("Rows that decide the format", "src/data/sniff/head.rs", "FORMAT_ROWS"),
     ("Text that decides the format and the column roles", "src/data/model.rs", "HEAD"),
     ("Columns kept as candidate keys", "src/scenario/table.rs", "MAX_COLUMNS"),
-    ("Workbook, uncompressed", "workbook/src/limits.rs", "ARCHIVE_BYTES"),
-    ("Text in a sheet", "workbook/src/limits.rs", "CSV_BYTES"),
-    ("A sheet, uncompressed", "workbook/src/limits.rs", "SHEET_BYTES"),
+    ("Workbook, uncompressed", "crates/workbook/src/limits.rs", "ARCHIVE_BYTES"),
+    ("Text in a sheet", "crates/workbook/src/limits.rs", "CSV_BYTES"),
+    ("A sheet, uncompressed", "crates/workbook/src/limits.rs", "SHEET_BYTES"),
     ("Cluster output, per input", "src/input.rs", "MAX_BYTES"),
     ("Groups or snapshots in it", "src/input/limit.rs", "MAX_SOURCES"),
     ("Partitions per topic in it", "src/observed/source.rs", "MAX_COUNT"),
@@ -108,7 +108,7 @@ const LIMITS: &[(&str, &str, &str)] = &[
 
 #[test]
 fn the_input_page_has_the_formats_and_limits_of_the_code() {
-    let mut formats = ["src/data/format", "workbook/src"].map(inputs).concat();
+    let mut formats = ["src/data/format", "crates/workbook/src"].map(inputs).concat();
     formats.sort_by_key(|row| row.replace('`', "").to_lowercase());
     golden_table("files.md", "Source | Formats", &formats);
     let limits: Vec<_> = LIMITS.iter().map(|(what, path, name)| format!("{what} | {}", constant(path, name))).collect();

@@ -42,6 +42,7 @@ export const choices = async () => (offered ??= (await engine()).choices());
  * @property {(client: string) => string} hash
  * @property {(client: string) => string[]} libraries the other well-known ones with this client's partitioner
  * @property {string[]} commonClients
+ * @property {string[]} leadingClients the titles that are named before the others with the same answer
  * @property {(client: string) => import('../pkg/copartition.js').ClientFacts | undefined} facts
  * @property {Map<string, import('../pkg/copartition.js').ClientName>} clientNames
  * @property {Map<string, import('../pkg/copartition.js').AssignorName>} assignorNames
@@ -59,7 +60,7 @@ export function speechOf(engine, words) {
     const named = (/** @type {any[]} */ rows) => new Map(rows.map((row) => [row.id, row]));
     const [clients, assignors] = [once(() => language.partitioners()), once(() => language.assignors())];
     const [clientNames, assignorNames] = [once(() => named(language.clientNames())), once(() => named(language.assignorNames()))];
-    const offers = { get clients() { return clients(); }, get assignors() { return assignors(); }, title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), libraries: (/** @type {string} */ client) => language.libraries(client), commonClients: engine.commonClients(), facts: (/** @type {string} */ client) => language.facts(client), get clientNames() { return clientNames(); }, get assignorNames() { return assignorNames(); } };
+    const offers = { get clients() { return clients(); }, get assignors() { return assignors(); }, title: (/** @type {string} */ client) => language.title(client), hash: (/** @type {string} */ client) => language.hash(client), libraries: (/** @type {string} */ client) => language.libraries(client), commonClients: engine.commonClients(), get leadingClients() { return language.leadingClients(); }, facts: (/** @type {string} */ client) => language.facts(client), get clientNames() { return clientNames(); }, get assignorNames() { return assignorNames(); } };
     speech = { language, offers };
     spoken.set(key, speech);
   }

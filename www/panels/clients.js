@@ -13,9 +13,6 @@ const MOST_OF_A_KEY = 24;
 /** So many answers have a line under the steps, each with the names of clients that fill about so many letters. */
 const [LINES, LETTERS] = [6, 90];
 
-/** These are named before the others with the same answer. */
-const COMMON = /^(Java|KafkaJS|kafka-python|librdkafka|Sarama|confluent-kafka-(python|go|dotnet))$/;
-
 /** What most clients answer; a figure in an article has no room for it. @param {Now} now */
 export function answers(now) {
   const { trace } = now.report;
@@ -78,7 +75,8 @@ function firstNames(rows, { said, words, offers }) {
   const rank = (/** @type {import('../pkg/copartition.js').ClientName} */ { id, title, client }) => (isOwn(id) ? 0 : title === client ? 1 : 2);
   const all = rows.flatMap((id) => offers.clientNames.get(id) ?? []).sort((one, other) => rank(one) - rank(other));
   const names = [...all.map(({ id, title }) => ({ title, own: isOwn(id) })), ...all.flatMap(({ runBy }) => runBy.map((title) => ({ title, own: false })))];
-  names.sort((one, other) => Number(other.own) - Number(one.own) || Number(COMMON.test(other.title)) - Number(COMMON.test(one.title)));
+  const leading = new Set(offers.leadingClients);
+  names.sort((one, other) => Number(other.own) - Number(one.own) || Number(leading.has(other.title)) - Number(leading.has(one.title)));
   let letters = 0;
   const first = names.filter(({ title }, at) => (letters += title.length + 2) <= LETTERS || at === 0);
   const listed = (/** @type {typeof names} */ some) => some.flatMap(({ title, own }, at) => [at > 0 ? ' · ' : '', own ? el('b', {}, title) : title]);

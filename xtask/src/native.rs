@@ -35,7 +35,7 @@ fn quick() -> Result {
 
 /// The tests that have golden files. They need no librdkafka.
 pub fn with_golden_files() -> Command {
-    cargo(&format!("test --locked {PACKAGES} --test native --bins --test program"))
+    cargo(&format!("test --locked {PACKAGES} --test native --test links --bins --test program"))
 }
 
 pub fn with_inspect(arguments: &str) -> Command {

@@ -8,7 +8,7 @@ use crate::project::{command, root};
 use crate::{Result, dist, tools, watch};
 
 /// What the site is built from.
-const SOURCES: [&str; 8] = ["Cargo.lock", "Cargo.toml", "animation", "docs", "src", "workbook", "www", "xtask/pack"];
+const SOURCES: [&str; 7] = ["Cargo.lock", "Cargo.toml", "crates", "docs", "src", "www", "xtask/pack"];
 /// What every build writes among them.
 const GENERATED: [&str; 2] = ["www/pkg", "www/help"];
 

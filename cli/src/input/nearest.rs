@@ -29,29 +29,6 @@ pub fn choices(field: &str) -> Vec<(String, String)> {
     rows.chain(aliases).chain(plain(libraries)).collect()
 }
 
-/// The names of a programming language, and its common clients.
-const LANGUAGES: &[(&[&str], &[&str])] = &[
-    (&["go", "golang"], &["sarama", "franz-go", "confluent-kafka-go", "kafka-go-hash", "kafka-go-round-robin"]),
-    (&["python", "py"], &["confluent-kafka-python", "kafka-python", "aiokafka"]),
-    (
-        &["javascript", "js", "typescript", "ts", "node", "nodejs", "node.js"],
-        &["kafkajs", "confluent-kafka-javascript", "node-rdkafka", "platformatic"],
-    ),
-    (&["scala", "kotlin", "clojure", "jvm"], &["java", "spring-kafka", "kafka-streams", "pekko", "akka"]),
-    (&["c#", "csharp", "dotnet", ".net"], &["confluent-kafka-dotnet"]),
-    (&["c", "c++", "cpp"], &["librdkafka"]),
-    (&["ruby"], &["rdkafka-ruby", "karafka", "ruby-kafka-crc32"]),
-    (&["rust"], &["rust-rdkafka", "kafka-rust", "rskafka"]),
-    (&["php"], &["php-rdkafka"]),
-    (&["elixir", "erlang"], &["brod-hash", "kafka-ex", "kaffe-md5", "wolff"]),
-    (&["lua"], &["lua-resty-kafka"]),
-];
-
-pub fn clients_of_language(name: &str) -> Option<Vec<String>> {
-    let (_, clients) = LANGUAGES.iter().find(|(names, _)| names.contains(&&*name.to_lowercase()))?;
-    Some(clients.iter().map(|&id| id.into()).collect())
-}
-
 /// A message, followed by the names that may have been meant.
 pub fn with_names(words: &Words, message: String, names: &[String]) -> String {
     if names.is_empty() {
@@ -86,8 +63,7 @@ pub fn nearest(given: &str, names: Vec<(String, String)>) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{LANGUAGES, choices, fields, nearest};
-    use copartition::scenario::link;
+    use super::{choices, fields, nearest};
 
     #[test]
     fn a_slip_a_part_and_a_name_are_understood() {
@@ -102,12 +78,5 @@ mod tests {
         assert_eq!(client("zzzz"), [""; 0]);
         assert_eq!(nearest("b.cleint", fields("b.cleint"))[0], "b.client");
         assert_eq!(nearest("of", choices("tags")), ["off", "on"]);
-    }
-
-    #[test]
-    fn every_client_of_a_language_is_accepted() {
-        for client in LANGUAGES.iter().flat_map(|(_, clients)| *clients) {
-            assert_eq!(link::read(&format!("v1:a.client={client}"), None).1, [], "{client}");
-        }
     }
 }

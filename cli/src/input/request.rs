@@ -9,13 +9,13 @@ use std::sync::OnceLock;
 use clap::CommandFactory;
 use copartition::builder::{Builder, Defaults};
 use copartition::report::{Origin, label};
-use copartition::say::Words;
+use copartition::say::{Words, choices::clients_of_language};
 use copartition::scenario::preset::ALL as PRESETS;
 use copartition::scenario::{Issue, Lang, TopicId, link};
 
 use super::arguments::Argument;
 use super::link::{link_fields, link_in};
-use super::nearest::{choices, clients_of_language, fields, nearest, plain, with_names};
+use super::nearest::{choices, fields, nearest, plain, with_names};
 use super::source::Source;
 use crate::{Result, args};
 
@@ -190,8 +190,9 @@ impl Request {
             "unknown-field" => (say("cli.unknownField"), nearest(given, fields(given))),
             "no-column" => (say("cli.noColumn"), nearest(given, plain(columns.iter().filter(|name| !name.is_empty())))),
             "not-a-choice" => {
-                if let Some(clients) = clients_of_language(given).filter(|_| setting == "client") {
-                    (say("cli.language"), clients)
+                let clients = clients_of_language(given);
+                if setting == "client" && !clients.is_empty() {
+                    (say("cli.language"), clients.into_iter().map(String::from).collect())
                 } else {
                     let mut names = nearest(given, choices(field));
                     if names.is_empty() && hint.is_none() {

@@ -112,8 +112,7 @@ impl Alias {
 /// ```
 #[doc(alias = "default key format")]
 pub fn writes(id: &str) -> Format {
-    let name = id.split('/').next().unwrap_or(id);
-    ALIASES.iter().find(|alias| alias.id == name).map_or(Format::Text, |alias| alias.format)
+    super::choice::alias(id).map_or(Format::Text, |(alias, _)| alias.format)
 }
 
 /// The key format that a client writes with the configuration it ships with, if that differs from [`writes`]; otherwise `None`.

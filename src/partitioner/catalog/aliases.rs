@@ -156,14 +156,6 @@ pub const ALIASES: &[Alias] = &[
     },
 ];
 
-/// Programs whose other way of partitioning is an alias of its own: the program's id, then that alias.
-#[cfg(feature = "report")]
-pub(crate) const ALTERNATIVES: [(&str, &str); 3] = [
-    ("spring-cloud-stream", "spring-cloud-stream-key"),
-    ("materialize", "materialize-partition-by"),
-    ("watermill", "watermill-sarama"),
-];
-
 const JSON: Option<(&str, &str)> = Some(("\"partitioner\": \"", "\""));
 const QUOTED: Option<(&str, &str)> = Some(("'partitioner': '", "'"));
 const NODE_RDKAFKA: Option<(&str, &str)> =

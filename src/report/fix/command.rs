@@ -7,7 +7,7 @@ use alloc::{borrow::ToOwned, format, string::String};
 use super::{Fix, group::AssignorSwitch};
 use crate::{
     key::Format,
-    partitioner::catalog::{self, ALIASES, Alias, Offer},
+    partitioner::catalog::{self, choice::offer},
     report::{Settings, library::Library},
     scenario::TopicId,
 };
@@ -66,25 +66,9 @@ pub(crate) fn key_schema(topic: &str) -> String {
     format!("curl http://localhost:8081/subjects/{topic}-key/versions/latest")
 }
 
-/// The product (an [`Alias`]) that a client id names, and the selected one of its partitioners (an [`Offer`]). `None` for other ids.
-///
-/// The id is `product/partitioner`, or `product` alone for its first partitioner.
-pub(crate) fn offer(id: &str) -> Option<(&'static Alias, &'static Offer)> {
-    let (product_id, partitioner_id) = id.split_once('/').unwrap_or((id, ""));
-    let product = ALIASES.iter().find(|product| product.id == product_id)?;
-    let partitioner = if partitioner_id.is_empty() {
-        product.offers.first()?
-    } else {
-        product.offers.iter().find(|Offer { row: offered_id, .. }| *offered_id == partitioner_id)?
-    };
-    Some((product, partitioner))
-}
-
 /// Whether a [client id](crate::partitioner::catalog) names the Java client itself, and not a framework or tool that is built on it.
 pub fn is_java(id: &str) -> bool {
-    let is_product = offer(id).is_some();
-    let library_name = catalog::row(id).map(|partitioner| partitioner.client);
-    !is_product && library_name == Some(Library::Java.id())
+    catalog::row(id).is_some_and(|row| Library::Java.is(row.client))
 }
 
 /// The producer setting or line of code that selects the partitioner of a [client id](crate::partitioner::catalog).

@@ -10,7 +10,7 @@ use crate::{
     scenario::{Scenario, TopicId},
 };
 
-pub(in crate::report) const KAFKA_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
+const KAFKA_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092";
 /// Lists every topic with its partition count.
 pub(crate) const DESCRIBE_TOPICS: &str = "kafka-topics.sh --bootstrap-server localhost:9092 --describe";
 /// Leaves room for a suffix within Kafka's limit of 249 characters for a topic name.

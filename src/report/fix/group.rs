@@ -11,12 +11,10 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{
-    Fix, FixKind, Requirement, Risk, Target, edit,
-    library::{Syntax, consumer_library, syntax},
-};
+use super::{Fix, FixKind, Requirement, Risk, Target, edit};
 use crate::{
     assignor::{Assignor, catalog},
+    partitioner::catalog::facts::{Syntax, consumer_library, syntax},
     report::{Settings, library::Library},
     scenario::{Scenario, Topic},
 };
@@ -67,7 +65,7 @@ fn fix_for_producer_library(scenario: &Scenario, topic: &Topic, new_assignor: &s
 
 /// The library that the consumers probably use, if both producers' clients imply the same one.
 fn common_library(clients: [&str; 2]) -> Option<&'static str> {
-    let [a, b] = clients.map(|client| consumer_library(client.split('/').next()?));
+    let [a, b] = clients.map(consumer_library);
     a.filter(|_| a == b)
 }
 
@@ -220,7 +218,7 @@ pub(crate) fn settings(
 
 /// Whether a consumer can be configured with both assignors at once, which a rolling restart requires.
 fn can_list_both(new: &Implementation, old: &Implementation, assumed_client_id: Option<&str>) -> bool {
-    let is_dotnet = assumed_client_id.map(syntax) == Some(Syntax::Dotnet);
+    let is_dotnet = assumed_client_id.and_then(syntax) == Some(Syntax::Dotnet);
     let takes_single_value = is_dotnet || Library::Broker.is(new.library_name());
     if takes_single_value {
         return false;

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, PanelModel, Report, ReportUpdate, Resumable, Sign, Signed,
+    Context, PanelModel, Policy, Report, ReportUpdate, Resumable, Sign, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -54,8 +54,8 @@ pub(crate) fn answer(report: &Report) -> AlignmentAnswer {
 }
 
 /// A single topic is compared with nothing.
-fn dependencies(report: &Report) -> Vec<Dependency> {
-    if report.is_single() { Vec::new() } else { mapping::dependencies(report, Need::Result) }
+fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
+    if report.is_single() { Vec::new() } else { mapping::dependencies(report, policy, Need::Result) }
 }
 
 /// Counts the matching keys for every partition count of topic B.

@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, rc::Rc, vec::Vec};
 
 use super::{
-    Context, Fix, FixVerifier, Panel, PanelModel, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Context, Fix, FixVerifier, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -159,7 +159,7 @@ pub(crate) fn answer(report: &Report) -> ChangeAnswer {
 }
 
 /// The changed topic's settings, and the partition counts of the topics that are joined with it.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, _: Policy) -> Vec<Dependency> {
     let Some(change) = &report.change else { return Vec::new() };
     let changed = TopicId::named(change.of);
     let mut all =

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Fix, PanelModel, Report, Sign, Signed,
+    Context, Fix, PanelModel, Policy, Report, Sign, Signed,
     mapping::{self, MappingAnswer},
 };
 use crate::{
@@ -103,6 +103,10 @@ impl From<ConsumersAnswer> for Signed {
 }
 
 pub(crate) fn answer(report: &Report) -> ConsumersAnswer {
+    answer_under(report, report.origins.policy)
+}
+
+fn answer_under(report: &Report, policy: Policy) -> ConsumersAnswer {
     let settings = &report.settings;
     if report.has_no_records() && !report.has_only_settings() {
         ConsumersAnswer::NoKeys
@@ -111,7 +115,7 @@ pub(crate) fn answer(report: &Report) -> ConsumersAnswer {
     } else if settings.is_share_group() && (report.consumers.keys_with_consumers() > 0 || report.has_only_settings()) {
         ConsumersAnswer::ShareGroupBreaksJoin
     } else if report.has_only_settings() {
-        without_keys(report)
+        without_keys(report, policy)
     } else if settings.is_joined() {
         with_join(report)
     } else {
@@ -119,11 +123,11 @@ pub(crate) fn answer(report: &Report) -> ConsumersAnswer {
     }
 }
 
-fn without_keys(report: &Report) -> ConsumersAnswer {
+fn without_keys(report: &Report, policy: Policy) -> ConsumersAnswer {
     let group = &report.consumers;
     let [fewest, most] = group.partitions_each;
     let is_split = group.co_located_partitions() < group.common_partitions() || group.split.is_some();
-    if dependency::counts_differ(report) {
+    if dependency::counts_differ_under(report, policy) {
         ConsumersAnswer::CountsDiffer
     } else if is_split && report.settings.is_joined_by_key() {
         ConsumersAnswer::PartitionsSplit
@@ -185,16 +189,16 @@ fn is_single_key(report: &Report) -> bool {
 }
 
 /// The settings of every topic, and the group.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
     let topics = dependency::topics(report, |_| true);
-    let answer = answer(report);
+    let answer = answer_under(report, policy);
     let producers = match answer {
         ConsumersAnswer::HotConsumer | ConsumersAnswer::Balanced => dependency::routing(report, &topics, Need::Verdict),
         ConsumersAnswer::KeysSplit
         | ConsumersAnswer::KeysTogether
         | ConsumersAnswer::TopicsDiffer
         | ConsumersAnswer::Unassigned(_)
-        | ConsumersAnswer::CountsDiffer => dependency::join(report, &topics, Need::Verdict),
+        | ConsumersAnswer::CountsDiffer => dependency::join(report, policy, &topics, Need::Verdict),
         _ => dependency::routing(report, &topics, Need::Detail),
     };
     let assignor = match answer {

@@ -19,7 +19,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     fixes,
     // Like a plan, it needs the partition counts, the group size and the traffic of the whole topic, and shows every fix that it has.
-    dependencies: |report| plan::dependencies(report, Need::Verdict, Need::Verdict),
+    dependencies: |report, policy| plan::dependencies(report, policy, Need::Verdict, Need::Verdict),
     needs_whole_topic: plan::MODEL.needs_whole_topic,
     offered_fixes: plan::MODEL.offered_fixes,
     ..super::DEFAULT

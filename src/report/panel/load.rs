@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
     producer::{self, ProducerAnswer},
     when_report_is_built,
 };
@@ -59,7 +59,7 @@ pub(super) fn is_not_hashed(report: &Report) -> bool {
 }
 
 /// The settings of the compared topics.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, _: Policy) -> Vec<Dependency> {
     // These two are properties of the keys, whichever hash is used.
     let is_due_to_keys = matches!(answer(report), LoadAnswer::Measured(Skew::HotKey | Skew::TooFewKeys));
     let need = if is_due_to_keys { Need::Fix } else { Need::Verdict };

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Fix, PanelModel, Report, Sign, Signed};
+use super::{Fix, PanelModel, Policy, Report, Sign, Signed};
 use crate::{
     report::{
         dependency::{self, Dependency, Need},
@@ -14,7 +14,7 @@ use crate::{
 
 pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
-    dependencies: |report| dependencies(report, Need::Result),
+    dependencies: |report, policy| dependencies(report, policy, Need::Result),
     offered_fixes,
     yields_to_records,
     ..super::DEFAULT
@@ -78,13 +78,13 @@ pub(super) fn yields_to_records(report: &Report) -> bool {
 }
 
 /// The settings of the compared topics. `need` is what their producers are needed for, if those decide whether a join works.
-pub(super) fn dependencies(report: &Report, need: Need) -> Vec<Dependency> {
+pub(super) fn dependencies(report: &Report, policy: Policy, need: Need) -> Vec<Dependency> {
     let topics = dependency::compared_topics(report);
-    let mut all = [dependency::counts(&topics), dependency::join(report, &topics, need)].concat();
+    let mut all = [dependency::counts(&topics), dependency::join(report, policy, &topics, need)].concat();
     // The group matters once the topics are co-partitioned.
-    let is_co_partitioned = dependency::is_decided(report, CheckKind::Count)
+    let is_co_partitioned = dependency::is_decided_under(report, policy, CheckKind::Count)
         && matches!(report.verdict.kind(), VerdictKind::Aligned | VerdictKind::SplitByConsumers);
-    if report.settings.is_joined_by_key() && !report.is_unset(Setting::Consumers) {
+    if report.settings.is_joined_by_key() && !policy.is_unset(report, Setting::Consumers) {
         all.extend([Setting::Consumers, Setting::Assignor].map(|setting| Need::Detail.of(setting)));
     } else if is_co_partitioned && !report.settings.is_share_group() {
         all.push(Need::Detail.of(Setting::Consumers));

@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -32,7 +32,7 @@ use crate::{
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
-    dependencies: |report| dependencies(report, need_for_producer(report), Need::Detail),
+    dependencies: |report, policy| dependencies(report, policy, need_for_producer(report), Need::Detail),
     needs_whole_topic: |_| true,
     fixes,
     // A new topic or a selected count has a command even if nothing is wrong.
@@ -115,9 +115,9 @@ pub(crate) fn is_tight(plan: &PlanReport) -> bool {
 }
 
 /// The partition counts, the group, and the planned topic's producer, which has this `need` if the plan uses the load of the keys.
-pub(super) fn dependencies(report: &Report, need: Need, for_unset_count: Need) -> Vec<Dependency> {
+pub(super) fn dependencies(report: &Report, policy: Policy, need: Need, for_unset_count: Need) -> Vec<Dependency> {
     let mut all = dependency::counts(&dependency::topics(report, |topic| needs_partition_count(report, topic)));
-    all.extend(unset_count(report).map(|count| for_unset_count.of(count)));
+    all.extend(unset_count(report, policy).map(|count| for_unset_count.of(count)));
     all.push(Need::Result.of(Setting::Consumers));
     if let Some(plan) = report.plan.as_ref().filter(|_| !report.has_no_records()) {
         all.extend(dependency::routing(
@@ -131,9 +131,9 @@ pub(super) fn dependencies(report: &Report, need: Need, for_unset_count: Need) -
 }
 
 /// The partition count of the planned topic, if that is treated as a new one because the user has given none.
-fn unset_count(report: &Report) -> Option<Setting> {
+fn unset_count(report: &Report, policy: Policy) -> Option<Setting> {
     let count = Setting::Partitions(report.plan.as_ref().filter(|plan| is_new_topic(plan))?.topic());
-    report.is_unset(count).then_some(count)
+    policy.is_unset(report, count).then_some(count)
 }
 
 /// A key that overloads a consumer does so whichever hash is used.

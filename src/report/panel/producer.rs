@@ -6,7 +6,8 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Finding, Fix, PanelModel, Report, ReportUpdate, Resumable, Scenario, Sign, Signed, when_report_is_built,
+    Context, Finding, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
+    when_report_is_built,
 };
 use crate::report::{
     dependency::{self, Dependency, Need},
@@ -160,7 +161,7 @@ pub(crate) fn matching_share(report: &Report) -> Option<f64> {
 }
 
 /// For a join, the settings of the topics that have no records. Records reveal those of their own topic.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
     let mut topics = dependency::compared_topics(report);
     topics.retain(|topic| report.settings.is_joined() && !report.has_sampled_records(*topic));
     let is_observed = report.evidence.judgement.pair.is_some_and(|pair| pair.shared.is_some() && pair.join.is_broken());
@@ -171,7 +172,7 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
         _ => (Need::Result, Need::Fix),
     };
     let counts = topics.iter().map(|topic| count.of(Setting::Partitions(*topic)));
-    counts.chain(dependency::join(report, &topics, producer)).collect()
+    counts.chain(dependency::join(report, policy, &topics, producer)).collect()
 }
 
 /// The share of a topic's records that are where a candidate would put them.

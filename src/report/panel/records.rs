@@ -4,7 +4,7 @@
 
 use alloc::{boxed::Box, vec::Vec};
 
-use super::{Context, Fix, PanelModel, Report, ReportUpdate, Resumable, Signed, when_report_is_built};
+use super::{Context, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Signed, when_report_is_built};
 use crate::report::{
     TopicSettings,
     dependency::{self, Dependency, Need},
@@ -164,13 +164,13 @@ fn without_replay(Report { settings, keys, .. }: &Report, records: &RecordsRepor
 }
 
 /// The settings of the replayed topics, and the group.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
     let Some(records) = &report.records else { return Vec::new() };
     let mut all = match records.story {
         Story::Join if !report.settings.is_joined() => return Vec::new(),
         Story::Join => {
             let join = if records.store() == Store::Global { Join::Global } else { report.settings.join_kind() };
-            let producers = dependency::join_of_kind(report, join, &TopicId::PAIR, Need::Verdict);
+            let producers = dependency::join_of_kind(report, policy, join, &TopicId::PAIR, Need::Verdict);
             [dependency::counts(&dependency::compared_topics(report)), producers].concat()
         }
         Story::Resize => {

@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Finding, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
+    Context, Finding, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
     when_report_is_built,
 };
 use crate::judge::balance as judge;
@@ -219,7 +219,7 @@ pub(crate) fn answer(Report { redis, keys, settings, observed, has_cross_slot_er
 }
 
 /// The number of masters, unless a pasted layout replaces it, and the key patterns if the answer is about them.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, _: Policy) -> Vec<Dependency> {
     let mut all = Vec::new();
     if report.settings.layout.is_empty() {
         // Slots do not depend on the masters, but their balance does.

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Panel, PanelModel, Report, ReportUpdate, Resumable, Signed,
+    Context, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Signed,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -68,13 +68,13 @@ pub(crate) fn answer(report: &Report) -> TraceAnswer {
 }
 
 /// Those of Mapping, except that the steps are shown for an assumed client too. With a group, the last step is the consumer.
-fn dependencies(report: &Report) -> Vec<Dependency> {
+fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
     if slot(report).is_some() {
         let masters = report.settings.layout.is_empty().then_some(Setting::Masters);
         let patterns = TopicId::PAIR.into_iter().filter(|_| !report.settings.literal_keys).map(Setting::Pattern);
         return masters.into_iter().chain(patterns).map(|setting| Need::Detail.of(setting)).collect();
     }
-    let mut all = mapping::dependencies(report, Need::Verdict);
+    let mut all = mapping::dependencies(report, policy, Need::Verdict);
     // The reader's key is routed even if there are no records.
     if report.yours.is_some() {
         for topic in dependency::compared_topics(report) {
@@ -85,7 +85,7 @@ fn dependencies(report: &Report) -> Vec<Dependency> {
             }
         }
     }
-    if !report.settings.is_joined_by_key() && !report.is_unset(Setting::Consumers) {
+    if !report.settings.is_joined_by_key() && !policy.is_unset(report, Setting::Consumers) {
         all.extend([Setting::Consumers, Setting::Assignor].map(|setting| Need::Detail.of(setting)));
     }
     all

@@ -35,7 +35,12 @@ fn a_link_without_its_keys_has_no_false_blue_sign() {
 
 #[test]
 fn a_blue_sign_holds_for_the_default_assignor_of_the_producers_library() {
-    let libraries = [("aiokafka", "roundrobin"), ("kafkajs", "kafkajs"), ("franz-go", "franz-go-cooperative-sticky")];
+    let libraries = [
+        ("java", "range"),
+        ("aiokafka", "roundrobin"),
+        ("kafkajs", "kafkajs"),
+        ("franz-go", "franz-go-cooperative-sticky"),
+    ];
     let mut tally = Tally::default();
     for (case, (client, assignor)) in pairs().zip(libraries.into_iter().cycle()) {
         let mut case = case.with(&[("join", "keyed"), ("a.client", client), ("b.client", client)]);

@@ -8,7 +8,13 @@ use alloc::{vec, vec::Vec};
 use super::{Case, Finding, FindingKind, FindingPanel, Outcome, Remark, Rule, RuleKind, Step, Value, Wording};
 use crate::{
     observed::Note,
-    partitioner::{self, catalog::resolve},
+    partitioner::{
+        self,
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve,
+        },
+    },
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Config, panel: FindingPanel::Producer, check };
@@ -37,7 +43,9 @@ fn check(case: &Case) -> Vec<Outcome> {
         .remark_if(config.format.is_some(), Remark::KeyFormat)
         .remark_if(config.assignor.is_some(), Remark::Assignor);
     vec![match client.and_then(resolve).map(|client| client.rule) {
-        Some(partitioner::Rule::IgnoresKey(_)) if client == Some("java-round-robin") => {
+        Some(partitioner::Rule::IgnoresKey(_))
+            if client.is_some_and(|id| quirks(id).contains(&Quirk::SkipsPartitions)) =>
+        {
             let finding = finding
                 .with_kind(FindingKind::IgnoresKeys)
                 .remark(Remark::RoundRobin)

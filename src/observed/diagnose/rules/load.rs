@@ -28,7 +28,13 @@ use crate::{
         model::{Metric, ObservedTopic},
         stats::{Stats, at, indexes},
     },
-    partitioner::{self, Placement, catalog::resolve},
+    partitioner::{
+        self, Placement,
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve,
+        },
+    },
 };
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::Load, panel: FindingPanel::Load, check };
@@ -99,7 +105,7 @@ fn check_topic(case: &Case, topic: &ObservedTopic) -> Option<Outcome> {
             let finding = finding
                 .with_kind(FindingKind::Alternating)
                 .numbers("list", &indexes(values.len(), &|index| index % 2 == parity));
-            if client.as_deref() == Some("java-round-robin") {
+            if client.as_deref().is_some_and(|id| quirks(id).contains(&Quirk::SkipsPartitions)) {
                 Outcome::Problem(finding.remark(Remark::RoundRobin).step(Step::RoundRobin), Confidence::Certain)
             } else if client.as_deref().and_then(resolve).is_some_and(|client| !client.id.starts_with("java")) {
                 let wording = if takes_turns {

@@ -18,7 +18,13 @@ use crate::observed::{
     model::{Metric, ObservedTopic},
     stats::Stats,
 };
-use crate::partitioner::{self, Placement, catalog::resolve};
+use crate::partitioner::{
+    self, Placement,
+    catalog::{
+        facts::{Quirk, quirks},
+        resolve,
+    },
+};
 
 pub(super) const RULE: Rule = Rule { kind: RuleKind::SampledKeys, panel: FindingPanel::Load, check };
 
@@ -33,7 +39,7 @@ fn check(case: &Case) -> Vec<Outcome> {
             Finding::new(FindingKind::StickyBatches).about(&topic.name).stats(Stats::of(topic.load())),
         )),
         (Spread::Hot(_) | Spread::OnePartition, Some(Sample { key: None, .. }))
-            if case.client(topic).as_deref() == Some("spring-cloud-stream") =>
+            if case.client(topic).is_some_and(|id| quirks(&id).contains(&Quirk::SetsPartition)) =>
         {
             let finding = Finding::new(FindingKind::ManyKeys).worded(Wording::PartitionExpression);
             Some(Outcome::Problem(finding.about(&topic.name).stats(Stats::of(topic.load())), Confidence::Likely))

@@ -14,10 +14,8 @@ use alloc::{format, string::String};
 
 use crate::{
     assignor::catalog::User,
-    report::fix::{
-        group::AssignorSwitch,
-        library::{self, Syntax},
-    },
+    partitioner::catalog::facts::{Syntax, syntax},
+    report::fix::group::AssignorSwitch,
 };
 
 /// The consumer settings or lines of code that select an assignor in one client library.
@@ -42,7 +40,7 @@ pub(super) fn setting(AssignorSwitch { new, old }: AssignorSwitch, client_id: Op
     // Apart from Java, only librdkafka has this property, and each of its bindings writes it differently.
     match (client_id, setting.split_once('=')) {
         (Some(client_id), Some((name, value))) if name == STRATEGY => {
-            strategy_setting(value, library::syntax(client_id))
+            strategy_setting(value, syntax(client_id).unwrap_or(Syntax::Map))
         }
         _ => setting,
     }

@@ -11,7 +11,11 @@ use crate::{
     key::Format,
     partitioner::{
         JAVA, Partitioner, Rule,
-        catalog::{self, ALTERNATIVES, Flaw, is_kafka},
+        catalog::{
+            self, Flaw,
+            facts::{Quirk, quirks},
+            is_kafka,
+        },
     },
     report::fix::{Fix, FixKind, Requirement, Risk, Target, prerequisite::prerequisite},
     scenario::{Join, Scenario, Topic, TopicId},
@@ -44,22 +48,14 @@ fn ids_with_other_partitioners(client_id: &str) -> Vec<String> {
     other_partitioners.into_iter().map(|partitioner| catalog::offered_as(client_id, partitioner)).collect()
 }
 
-/// The products whose second way to partition hashes the serialized key.
-///
-/// Those of Materialize and Spring hash the key's text instead, which gives the same bytes only if the key format is plain text.
-const HASHES_SERIALIZED_KEY: [&str; 1] = ["watermill"];
-
 /// The client id for a product's second way to partition, such as Materialize's `PARTITION BY`, if it has one that hashes the same bytes.
 fn ids_with_other_mechanism(topic: &Topic) -> Vec<String> {
-    let current_product = topic.client.id().split('/').next();
-    let mut client_ids = Vec::new();
-    for (product, alternative_client_id) in ALTERNATIVES {
-        let hashes_same_bytes = topic.format == Format::Text || HASHES_SERIALIZED_KEY.contains(&product);
-        if current_product == Some(product) && hashes_same_bytes {
-            client_ids.push(alternative_client_id.into());
-        }
-    }
-    client_ids
+    let alternative = |quirk: &Quirk| match *quirk {
+        Quirk::Alternative(id) => Some(id.into()),
+        Quirk::TextAlternative(id) if topic.format == Format::Text => Some(id.into()),
+        _ => None,
+    };
+    quirks(topic.client.id()).iter().filter_map(alternative).collect()
 }
 
 /// Whether a user can switch to this client id: a library's partitioner must have a setting, or be the default in some version.

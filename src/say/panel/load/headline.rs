@@ -6,7 +6,14 @@
 use alloc::string::{String, ToString};
 
 use crate::{
-    partitioner::{PartitionCount, Reduction, Rule, catalog::resolve, key_groups},
+    partitioner::{
+        PartitionCount, Reduction, Rule,
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve,
+        },
+        key_groups,
+    },
     report::{
         Overall, PartitionRow, Report, TopicSettings,
         evidence::Weighting,
@@ -354,7 +361,7 @@ fn remarks_on_spread_topics(voice: &Voice) -> Text {
 ///
 /// Source: `apache/kafka`, pull requests 11326 (the cause, in 2.4) and 17620 (the fix, backported to 3.9).
 fn round_robin_caveat(voice: &Voice, topic: &TopicSettings) -> Option<Text> {
-    let is_affected = topic.client == "java-round-robin" && topic.partitions.is_multiple_of(2);
+    let is_affected = quirks(&topic.client).contains(&Quirk::SkipsPartitions) && topic.partitions.is_multiple_of(2);
     is_affected.then(|| voice.message_with("caveat.roundRobin", &values![topic = voice.topic_name(topic)]))
 }
 

@@ -3,16 +3,16 @@
 use alloc::{format, string::ToString, vec::Vec};
 
 use crate::{
-    partitioner::{Handling, Placement, catalog::resolve},
+    partitioner::{
+        Handling, Placement,
+        catalog::{
+            facts::{Quirk, quirks},
+            resolve,
+        },
+    },
     report::Report,
-    say::{Block, Note, ShareBar, Text, Voice, names, voice::Topic},
+    say::{Block, Note, ShareBar, Text, Voice, voice::Topic},
 };
-
-/// The libraries that keep a partition for several null keys in a row, and the message that explains for how long.
-///
-/// Source: `apache/kafka` 4.0, `BuiltInPartitioner.java`; `confluentinc/librdkafka` 2.15, `CONFIGURATION.md`; `twmb/franz-go` 1.21, `partitioner.go`.
-const STICKY_LIBRARIES: [(&str, &str); 3] =
-    [("Java", "burst.java"), ("librdkafka", "burst.librdkafka"), ("franz-go", "burst.franz-go")];
 
 /// The panel's notes, in display order.
 pub(super) fn all(voice: &Voice) -> Vec<Note> {
@@ -83,8 +83,7 @@ fn null_key_batching(voice: &Voice, Topic { settings, load, .. }: Topic) -> Opti
     if !spreads_null_keys || !has_null_keys {
         return None;
     }
-    // `settings.client` is a catalog id such as `java`. The row's `client` is the name of its library, such as "Java".
-    let library = names::row_of(&settings.client)?.client;
-    let (_, message_id) = STICKY_LIBRARIES.iter().find(|(name, _)| *name == library)?;
+    let batches = |quirk: &Quirk| if let Quirk::Batches(id) = *quirk { Some(id) } else { None };
+    let message_id = quirks(partitioner.id).iter().find_map(batches)?;
     Some(voice.message_with(message_id, &values![topic = voice.topic_name(settings)]))
 }
