@@ -48,6 +48,8 @@ pub(crate) enum Reservation {
     SaltedJoin,
     /// The assignor splits partition numbers that the given keys of topics A and B do not have.
     SplitElsewhere,
+    /// The join needs no matching partitions, but a producer ignores keys, which a table cannot afford.
+    UnorderedTable,
     /// The producers' library, which the consumers are assumed to use, lacks the assignor.
     MissingAssignor,
     /// The assignor is assumed, and that library has another default, which changes the result.
@@ -248,8 +250,17 @@ impl Report {
     fn about_join(&self) -> Option<Reservation> {
         self.has_salted_join()
             .then_some(Reservation::SaltedJoin)
+            .or_else(|| self.about_tables())
             .or_else(|| self.about_assignment())
             .or(self.joins_null_keys().then_some(Reservation::NullKeys))
+    }
+
+    fn about_tables(&self) -> Option<Reservation> {
+        let ignores_keys = |topic| {
+            resolve(&self.settings.topic(topic).client).is_some_and(|client| matches!(client.rule, Rule::IgnoresKey(_)))
+        };
+        (self.join_ignores(CheckKind::Count) && TopicId::PAIR.into_iter().any(ignores_keys))
+            .then_some(Reservation::UnorderedTable)
     }
 
     /// The share of a topic's traffic that has a null key.

@@ -23,6 +23,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         Reservation::NoHeadroom => "reserved.headroom",
         Reservation::MissingKeys(_)
         | Reservation::NotNeeded
+        | Reservation::UnorderedTable
         | Reservation::OtherDefault
         | Reservation::SkippedKeys
         | Reservation::RejectedRows
@@ -68,6 +69,7 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
             both("reserved.global.lead", "reserved.notNeeded.rest")
         }
         Reservation::NotNeeded => both("reserved.foreignKey.lead", "reserved.notNeeded.rest"),
+        Reservation::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
         Reservation::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
         Reservation::DoubledPartitions(n) => {
             (voice.count_if_any("reserved.doubled", n), Text::join([plain.lead, plain.rest]))
@@ -248,6 +250,7 @@ mod tests {
                 "topics=2&b=6&join=global&rows=acme&b.null=20&panel=mapping",
                 "Records without a key miss the join, unless",
             ),
+            ("topics=2&join=global&rows=acme&a.client=kafka-go&panel=mapping", "A producer ignores keys"),
             ("a=12&patterns=shp-<1..5000>&members=8&panel=consumers", "4 consumers have at least twice the partitions"),
             ("a=1&patterns=k-<1..900>&rate=900&capacity=1000&members=1&panel=lag", "The busiest consumer uses 90%"),
             ("a=1&patterns=k-<1..900>&rate=900&capacity=1000&members=1&panel=plan", "The busiest consumer uses 90%"),
@@ -277,6 +280,8 @@ mod tests {
         let many_keys = "topics=2&a=250&b=250&join=keyed&patterns=k-<1..5000>&panel=mapping&assumed=a.client,b.client";
         for (fields, part, is_said) in [
             (small_sample, "If the load is even", true),
+            ("a=8&patterns=rider-<1..500>", "% of the traffic, from 80 of the 500 keys", true),
+            ("rows=alice;bob&redis.keys=auto&redis.tags=on&redis.a={app}:<key>&panel=redis", "CROSSSLOT", true),
             (three_topics, "is not co-partitioned with", true),
             (three_topics, "Assuming", false),
             (many_keys, "of the first 1,000 keys would match", true),

@@ -82,6 +82,7 @@ impl SaidWhy {
         };
         let results: Vec<_> = branches.iter().map(|branch| &branch.ends[0].result).collect();
         let tone = match results[..] {
+            _ if !voice.report.marks_mismatches(voice.panel) => "",
             [a, b] if !a.is_empty() && !b.is_empty() => if a == b { Tone::Good } else { Tone::Problem }.id(),
             _ => "",
         };

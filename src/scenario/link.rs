@@ -255,6 +255,10 @@ fn try_read_fields<'a>(
         issue::record(&mut issues, "rows", "rows-not-in-link", count, "");
         scenario.later_mut().has_rejected_rows = false;
         scenario.later_mut().missing_rows = count.parse().ok();
+        // The key column stays, for the file that has the rows.
+        if let (true, [key]) = (scenario.is_own, &scenario.a.keyed.columns[..]) {
+            scenario.data = Rc::new(Table::new([key.as_str()]));
+        }
     }
     observed.finish(&mut scenario, &mut issues);
     if !scenario.is_own {

@@ -194,6 +194,11 @@ test('the notes view pairs, turns the slide, hides a name and resets a question'
   await vote(phone, 1);
   await expect(votes(notes)).toHaveText(['1', '0', '0 ✓']);
   await press(notes, 'Next');
+  await phone.locator('.key-field input').fill('half typed');
+  await press(notes, 'Next');
+  await expect(phone.locator('.key-field input')).toHaveCount(0);
+  await press(notes, 'Back');
+  await expect(phone.locator('.key-field input')).toHaveValue('half typed');
   await enter(phone, 'rude');
   await press(notes, 'Hide rude');
   await press(notes, 'Show the names');
@@ -207,6 +212,8 @@ test('the notes view pairs, turns the slide, hides a name and resets a question'
   await expect(count(slide)).toHaveText('0 of 1 have voted');
   await vote(phone, 3);
   await expect(count(slide)).toHaveText('1 of 1 have voted');
+  await slide.evaluate((link) => (location.hash = link), `${SHORT}&lesson.step=13`);
+  await expect(notes.getByRole('button', { name: 'Next' })).toBeDisabled();
 });
 
 test('an own lesson has following, votes and task counts', async ({ room }, info) => {

@@ -7,6 +7,7 @@ import { figure, isRight, told } from '../../www/lesson/asked.js';
 import { stepOf } from '../../www/lesson/course.js';
 import { guessed, linkOf, placeIn, scenariosOf } from '../../www/lesson/place.js';
 import { best, isSolved } from '../../www/lesson/puzzle.js';
+import { stepFor } from '../../www/lesson/values.js';
 import { drainingSecond } from '../../www/plan/draining.js';
 import { plain } from '../../www/ui/said.js';
 import { english, evaluate, languages } from './lesson-support.mjs';
@@ -186,4 +187,16 @@ test('with spread records, a lesson has the share of the chart, or says which it
   };
   assert.equal(answerOf('load.a.overall.busiestShare'), 'The busiest partition gets 24.1% of the traffic.');
   assert.equal(answerOf('load.a.busiestShare'), 'The busiest gets 54% of the traffic with a fixed partition.');
+});
+
+test('a step about ids asks for a number that is within its whole', () => {
+  for (const [rows, whole] of [
+    ['alice;bob;carol', 3],
+    ['alice;bob;user:42:cart', 5],
+    ['user:42:cart;user:42:profile', 2],
+  ]) {
+    const report = evaluate(`v1:origin=own&rows=${rows}&redis.keys=auto&panel=redis`);
+    const { value, of } = figure(report, stepFor(report, english.words).figure);
+    assert.ok(of === whole && value <= of, `${rows}: ${value} of ${of}`);
+  }
 });

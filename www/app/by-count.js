@@ -15,11 +15,11 @@ export class ByCount {
   #rows = 0;
 
   /** @param {Now} now */
-  update({ report, said, words }) {
+  update({ report, said, words, preview }) {
     this.element.hidden =
       report.settings.panel !== 'alignment' || said.charts[1]?.id !== 'by-count' || Boolean(report.observed?.shown);
     this.#rows = report.settings.a.partitions;
-    setText(this.anchor, words.text('page.selectCount'));
+    setText(this.anchor, preview ? '' : words.text('page.selectCount'));
   }
 
   /** @param {HTMLElement} why the strip, in the column of the matrix @param {(element: HTMLElement) => void} placeAfter */

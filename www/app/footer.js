@@ -235,7 +235,9 @@ export class Footer {
         return this.offerSalt();
       case 'risks':
         this.#isExpanded = pressed.ariaExpanded !== 'true';
-        return this.update(now);
+        this.update(now);
+        // On a phone, an expanded footer no longer sticks to the window.
+        return this.element.scrollIntoView({ block: 'nearest' });
       case 'preview':
       case 'other':
         if (fix) this.choose(fix);

@@ -29,6 +29,8 @@ export class Evaluator {
   #isStopped = false;
   /** Whether the scenario has replaced the evaluated one, rather than being an edit of it. */
   #isReplaced = false;
+  /** The undo history when the pair last changed. Until it grows, edits continue a change whose start is gone. @type {unknown} */
+  #pastAtPairing = null;
   /** The ids of the keys that the user typed, newest first. @type {number[]} */
   typed = [];
 
@@ -78,6 +80,7 @@ export class Evaluator {
     store.secureKeys(report, view);
     store.dispatch({ type: 'pair', link: view.rearranged(Uint32Array.from(order)), order });
     this.startOver();
+    this.#pastAtPairing = store.state.past;
     return true;
   }
 
@@ -138,7 +141,8 @@ export class Evaluator {
     const [field] = changed;
     // A client can bring its key format with it.
     const isOneControl = changed.every((one) => one === field || one === field.replace('.client', '.format'));
-    if (previous && store.can.keyList && !this.#isReplaced && isOneControl && (!field || ROUTING_FIELD.test(field)))
+    const hasStart = !this.#isReplaced && store.state.past !== this.#pastAtPairing;
+    if (previous && store.can.keyList && hasStart && isOneControl && (!field || ROUTING_FIELD.test(field)))
       view.followChange(previous, field);
     this.typed = [...view.select(bytesOf(store.scenario.typed.join('\n')))];
     if (store.can.keyList || store.lessonScale !== null) view.omitDefaultComparison();

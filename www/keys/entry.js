@@ -196,6 +196,7 @@ export class Entry {
       return this.#showIssue(input.issue);
     }
     if (['join', 'add', 'replace', 'replace-example'].includes(effect)) this.#added = input.key ?? '';
+    else if (isInInput) this.#correction.entered = 0;
     if (effect === 'look-up' && this.input.value === '') {
       this.input.value = line;
       this.#draft();

@@ -1,6 +1,7 @@
 // Reads the source of an import. Nothing here changes the scenario.
 
-import { fieldsOf } from '../base/fields.js';
+import { fieldsOf, valueOf } from '../base/fields.js';
+import { placeOf } from './columns.js';
 import { MAX_COLUMNS } from './import.js';
 
 /** @typedef {import('./import.js').Import} Import */
@@ -29,6 +30,15 @@ export async function unrecognisedOf(blob, { value: message, clients, hasSecret 
   const isSensitive = hasSecret || message.endsWith('.configuration');
   const start = isSensitive ? '' : await blob.slice(0, HEAD_BYTES).text();
   return { message, clients, hasSecret, isSensitive, start, fields: fieldsOf(report?.link ?? '') };
+}
+
+/**
+ * Selects the key column of a link that lacks its keys, if the source has that column.
+ * @param {DataReader} reader @param {Import} next @param {Report | null} report @param {AbortSignal} signal
+ */
+export async function takeAwaitedKey(reader, next, report, signal) {
+  const key = report?.issues.some(({ code }) => code === 'rows-not-in-link') && valueOf(report.link, 'a.key');
+  if (key && placeOf(await reader.look(next.blob, next.options, signal), key) >= 0) next.options.key = key;
 }
 
 /**

@@ -4,7 +4,15 @@ import { fieldsOf, hasField, valueOf } from '../base/fields.js';
 import { CandidateColumns, selectCandidate } from './candidates.js';
 import { placeOf } from './columns.js';
 import { applyDescribing, applyLines, applyTable, assignRecords, assignToNewTopic, topicsIn } from './import-apply.js';
-import { combined, inContext, readEdited, readTable, unrecognisedOf, withOptions } from './import-read.js';
+import {
+  combined,
+  inContext,
+  readEdited,
+  readTable,
+  takeAwaitedKey,
+  unrecognisedOf,
+  withOptions,
+} from './import-read.js';
 import { canCombine, isTyped, overruledGuess, overrulesReader } from './import.js';
 import { unescaped } from './spreadsheet.js';
 import { areKeys } from './typed.js';
@@ -129,6 +137,7 @@ export class Importer {
       next.isSheet = sheet !== undefined;
       if (sheet) next.name += `: ${sheet}`;
       if (next.isSheet && blob.size > 0) next.options.form = 'comma';
+      await takeAwaitedKey(this.#reader, next, this.#actions.report(), signal);
       const read = await this.#read(next, signal);
       const { shape, table } = read;
       if (earlier?.topic && earlier.table?.seen && canCombine(earlier, next)) next.earlier = earlier;

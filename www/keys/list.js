@@ -226,8 +226,9 @@ export class KeyList {
     const whose = now.can.authorKeys && now.typed.length > 0 ? 'page.keys' : own;
     const [prefixes, n] = [state.scenario.example ? null : prefixesOf(report), report.keys.distinct];
     const { ids, renamed } = report.redis.tagging ?? {};
+    const areAllIds = prefixes && (ids?.count ?? n) === n;
     const title = words.text(
-      prefixes && (ids?.count ?? n) === n
+      areAllIds
         ? 'page.prefixes.keys'
         : renamed && !ids
           ? 'page.renamedKeys'
@@ -239,7 +240,7 @@ export class KeyList {
     );
     const isFiltered = listing.isFiltered && !this.isEditing;
     setText(this.#title, isFiltered && listing.text ? words.text('list.found') : title);
-    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(prefixes ? (ids?.keys ?? 2 * n) : n));
+    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(areAllIds ? (ids?.keys ?? 2 * n) : n));
     this.#chip.hidden = !(isFiltered && selection);
     this.#title.classList.toggle('hidden', !this.#chip.hidden);
     patch(this.#chip, [el('span', { title: selection }, selection), sign('cross')]);

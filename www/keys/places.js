@@ -1,6 +1,7 @@
 // What the key list shows next to each key in the open panel: its partitions, consumers or slots, and whether they match.
 
 import { isAssumed } from '../base/origin.js';
+import { PLACEHOLDER, prefixesOf } from '../base/prefixes.js';
 import { showsSlots } from '../base/settings.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -19,6 +20,9 @@ import { showsSlots } from '../base/settings.js';
 /** The placements that can send a key to any partition. */
 const SPREAD = ['random', 'sticky', 'round-robin'];
 
+/** A pattern's prefix, in the width of a slot's number. @param {string} pattern */
+const shortPrefix = (pattern) => pattern.replace(PLACEHOLDER, '').replace(/^(.{4}).{2,}$/u, '$1…');
+
 /** @param {Now} now @returns {Columns} */
 export function columnsOf({ report, words }) {
   const { settings, evidence } = report;
@@ -34,8 +38,11 @@ export function columnsOf({ report, words }) {
       matches: slots.length > 0 ? slots.every((slot) => slot === slots[0]) : null,
     });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
+    // A command takes the place of the prefixes' fields.
+    const prefixes = report.redis.command.text ? prefixesOf(report) : null;
+    const pair = prefixes?.map(({ pattern }) => shortPrefix(pattern)) ?? ['A', 'B'];
     return {
-      heads: literalKeys && !report.redis.tagging?.ids ? [words.text('keys.slot')] : ['A', 'B'],
+      heads: literalKeys && !report.redis.tagging?.ids ? [words.text('keys.slot')] : pair,
       unit: 'keys.slot',
       of,
       answers: [...answers],

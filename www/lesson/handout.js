@@ -53,7 +53,7 @@ export class Handout {
   joinSlide({ words, course, place: { step, steps, page } }, scenario) {
     const hasBegun = page !== 'start' && step <= course.steps.length;
     const slide = { words, step: hasBegun ? positionOf(course, step) : 0, title: course.title || words.text('lesson.choose') };
-    if (!this.#address) return joinSlide({ ...slide, text: 'lesson.join.local' });
+    if (!this.#address) return joinSlide({ ...slide, text: this.#lesson.roomPart?.isLive ? 'lesson.join.loopback' : 'lesson.join.local' });
     // A phone that joins a live room opens whatever the slide shows.
     const join = this.#lesson.roomPart?.isLive && new URL('join', this.#address).href;
     if (join) return joinSlide({ ...slide, step: 0, text: 'lesson.join.live', address: join, code: codeOf(this.#session.engine, join, words.text('lesson.join.code')) ?? undefined });

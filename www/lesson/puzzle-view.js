@@ -82,7 +82,7 @@ function solution({ step: { puzzle, link: start }, link, changed, isDone, report
     'div',
     { class: 'found solution', role: 'status', ...state },
     el('p', {}, ...text),
-    el('p', {}, (isDone || rejection) && solution === puzzle.hint ? '' : solution),
+    el('p', {}, isDone && solution === puzzle.hint ? '' : solution),
   );
 }
 

@@ -14,7 +14,7 @@ import { accepts } from './puzzle.js';
  * @property {boolean} [isDisabled]
  * @property {string} [action] the button beside a key field
  */
-/** @typedef {{control: Control, set: (value: string) => void, words: Words, signal: AbortSignal}} Context */
+/** @typedef {{control: Control, set: (value: string) => void, words: Words, drafts: Map<string, string>, signal: AbortSignal}} Context */
 /** @typedef {{nodes: Node[], show: (control: Control) => void}} Built */
 
 const MAX_KEY_LENGTH = 60;
@@ -46,7 +46,7 @@ function chips({ control: { setting, label }, set, signal }) {
 }
 
 /** A field whose key counts once it is entered, after a button for each ready key. @param {Context} context @returns {Built} */
-function keyField({ control: { setting, label, nameOf, action = '' }, set, signal }) {
+function keyField({ control: { setting, label, value, nameOf, action = '' }, set, drafts, signal }) {
   const input = exactField('input', {
     maxlength: MAX_KEY_LENGTH,
     placeholder: label,
@@ -55,9 +55,12 @@ function keyField({ control: { setting, label, nameOf, action = '' }, set, signa
   });
   const enter = () => {
     if (input.value.trim() === '') return input.focus();
+    drafts.delete(label);
     set(input.value.trim());
     input.select();
   };
+  input.value = drafts.get(label) ?? '';
+  input.addEventListener('input', () => drafts.set(label, input.value), { signal });
   const button = (/** @type {string} */ text, /** @type {() => void} */ press) => {
     const element = el('button', { type: 'button', class: 'plain' }, text);
     element.addEventListener('click', press, { signal });
@@ -65,7 +68,7 @@ function keyField({ control: { setting, label, nameOf, action = '' }, set, signa
   };
   input.addEventListener('keydown', (event) => event.key === 'Enter' && !isComposing(event) && enter(), { signal });
   const ready = (setting.of ?? []).map((key) => button(nameOf(key), () => set(key)));
-  let shown = '';
+  let shown = input.value ? value : '';
   const show = (/** @type {Control} */ { value }) => {
     if (value !== shown && !input.matches(':focus')) input.value = value;
     shown = value;
@@ -111,6 +114,8 @@ export class Settings {
   #signature = '';
   /** @type {Built[]} */
   #built = [];
+  /** Keys that were typed but not entered, by their field's label. A presenter can turn the page meanwhile. @type {Map<string, string>} */
+  #drafts = new Map();
 
   /** @param {(index: number, value: string) => void} set */
   constructor(set) {
@@ -125,7 +130,13 @@ export class Settings {
       const { signal } = (this.#listeners = new AbortController());
       this.#signature = signature;
       this.#built = controls.map((control, index) =>
-        builderOf(control.setting)({ control, set: (value) => this.#set(index, value), words, signal }),
+        builderOf(control.setting)({
+          control,
+          set: (value) => this.#set(index, value),
+          words,
+          drafts: this.#drafts,
+          signal,
+        }),
       );
       this.element.append(...this.#built.map(({ nodes }) => el('li', {}, ...nodes)));
     }

@@ -11,7 +11,7 @@ import { inPanel, scenarioIn } from './place.js';
  * @property {string} path
  * @property {string[]} panels those whose chart shows it
  * @property {boolean} [needsPair] whether it compares two topics
- * @property {boolean} [literalKeys] whether it is only for literal Redis keys, which form no pairs, or only for patterns
+ * @property {ReturnType<typeof redisKeysOf>} [redisKeys] the only kind of Redis keys that it is for
  * @property {string[]} [needs] the fields that it depends on, even where its panel has an answer without them
  * @property {string[]} [statedBy] the answers of the report whose headline states it
  * @property {string[]} [explainedBy] those whose headline only explains it. Any other is about something else.
@@ -68,7 +68,7 @@ export const VALUES = [
   },
   {
     id: 'slots',
-    literalKeys: false,
+    redisKeys: 'pairs',
     path: 'redis.together of redis.pairs',
     panels: ['redis'],
     explainedBy: ['crossslot', 'one-slot', 'uneven-masters'],
@@ -77,9 +77,10 @@ export const VALUES = [
     id: 'slotsUsed',
     path: 'redis.slotsUsed of keys.distinct',
     panels: ['redis'],
-    literalKeys: true,
+    redisKeys: 'literal',
     statedBy: ['placed'],
   },
+  { id: 'slotsUsed', path: 'redis.slotsUsed of redis.tagging.ids.keys', panels: ['redis'], redisKeys: 'mixed' },
 ];
 
 /** The panels that show a path, or else its part of the report; none if that is unknown. @param {string} path */
@@ -95,11 +96,17 @@ export const overallPath = (path) =>
 /** @param {string | undefined} path */
 export const valueAt = (path = '') => VALUES.find((value) => value.path === overallPath(path));
 
+/** Whether every key gives a pair of Redis keys, none does, or some do. @param {Report} report */
+function redisKeysOf({ settings, keys, redis }) {
+  const ids = settings.literalKeys ? (redis.tagging?.ids?.count ?? 0) : keys.distinct;
+  return ids === keys.distinct ? 'pairs' : ids === 0 ? 'literal' : 'mixed';
+}
+
 /** The values that a scenario's topics and keys allow. @param {Report} report */
-export const valuesOf = ({ settings }) =>
+export const valuesOf = (report) =>
   VALUES.filter(
-    ({ needsPair, literalKeys = settings.literalKeys }) =>
-      (!needsPair || settings.topics > 1) && literalKeys === settings.literalKeys,
+    ({ needsPair, redisKeys }) =>
+      (!needsPair || report.settings.topics > 1) && (!redisKeys || redisKeys === redisKeysOf(report)),
   );
 
 /** The suggested question. The load is that of topic A, so the question names it. @param {string} id @param {Report} report @param {import('../base/words.js').Words} words */

@@ -67,6 +67,7 @@ function follow(token) {
       remote,
       names.map((name) => button(words.text(`notes.${name}`), { type: 'command', name })),
     );
+    remote.lastElementChild?.toggleAttribute('disabled', notes?.next === '');
     tick = () => {
       const time = clockTime(startedAt ? (snapshot.now - startedAt + Date.now() - received) / 1000 : 0);
       setText(

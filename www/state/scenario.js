@@ -193,7 +193,7 @@ export function withWorkload(scenario, workload, keys) {
 }
 
 /** A field's name once the topics are in a new order; none if its topic is removed. @param {string} field @param {number[]} order */
-function renamed(field, order) {
+export function renamed(field, order) {
   const topic = topicOf(field);
   if (topic === '') return [field];
   const index = order.indexOf(topicIndex(topic));

@@ -10,6 +10,7 @@ import {
   fromLink,
   linkOf,
   rearranged,
+  renamed,
   settled,
   withFields,
   withPreferencesOf,
@@ -136,7 +137,11 @@ export function update(state, action) {
         step: step && { ...step, isOpen: false },
       };
     case 'pair':
-      return { ...state, scenario: { ...rearranged(scenario, action.link, action.order), pairing: 'following' } };
+      return {
+        ...state,
+        scenario: { ...rearranged(scenario, action.link, action.order), pairing: 'following' },
+        step: step && { ...step, field: renamed(step.field, action.order)[0] ?? '' },
+      };
     case 'preview':
       return { ...state, overlay: { kind: 'preview', fix: action.fix, fields: action.fields } };
     case 'seek':

@@ -1,8 +1,10 @@
-// Records the README's animations and the guide's screenshot from a served page: node xtask/pack/recording.mjs URL
-// Needs Chromium and ffmpeg.
+// Records the README's pictures and the guide's screenshot from a served page: node xtask/pack/recording.mjs URL
+// Needs Chromium, ffmpeg and the site in `dist`.
 
 import { execFileSync } from 'node:child_process';
 import { chromium } from '@playwright/test';
+
+import { recordRoom } from './recording-room.mjs';
 
 const FRAMES_PER_SECOND = 8;
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' });
@@ -52,6 +54,7 @@ const [download] = await Promise.all([
   records.locator('[data-act="save-gif"]').click(),
 ]);
 await download.saveAs('docs/records.gif');
+await recordRoom(browser, 'docs/room.png');
 await browser.close();
 
 const palette = 'split[a][b];[a]palettegen=max_colors=64[p];[b][p]paletteuse=dither=none';

@@ -185,7 +185,7 @@ impl Request {
             .map_or(&**field, |(_, name)| name);
         // What the field accepts, by the kind of mistake or else by the field.
         let hints = [format!("cli.hint.{code}"), format!("cli.hint.{setting}")];
-        let hint = hints.iter().find(|id| !["counted", "not-in-link"].contains(code) && self.words.has(id));
+        let hint = hints.iter().find(|id| *code != "counted" && !code.ends_with("not-in-link") && self.words.has(id));
         let (message, names) = match *code {
             "unknown-field" => (say("cli.unknownField"), nearest(given, fields(given))),
             "no-column" => (say("cli.noColumn"), nearest(given, plain(columns.iter().filter(|name| !name.is_empty())))),

@@ -198,7 +198,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
 /// A mark for each of a few keys, over an empty grid with its diagonal.
 fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
     let last = plot.rows.partitions.min(plot.columns.partitions) - 1;
-    pen.fill_rect(plot.area, pen.theme.chrome);
+    let empty = vec![pen.theme.chrome; (plot.rows.bins * plot.columns.bins) as usize];
+    pen.heat_map(plot.area, plot.columns.bins, empty, pen.theme.chrome);
     if has_diagonal_line(pen, report) {
         marks::draw_diagonal_line(pen, plot.tile(0, 0), plot.tile(last, last));
     } else {

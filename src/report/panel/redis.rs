@@ -365,10 +365,15 @@ fn literal_keys(redis: &RedisReport) -> RedisAnswer {
         .filter(|tagging| tagging.groups > 0 && (tagging.is_picked || tagging.renamed > 0 || tagging.ids.is_some()));
     let asks = redis.tagging.as_ref().is_some_and(|tagging| tagging.is_on && tagging.question().is_some());
     let replay = redis.tagging.as_ref().and_then(|tagging| tagging.replay.as_ref());
+    let has_tagged_prefix = |ids: &redis::IdReport| ids.patterns.iter().any(|pattern| pattern.contains('{'));
     match (balance(redis), judged) {
         _ if replay.is_some_and(|replay| replay.failing > 0) => RedisAnswer::GroupsSpanSlots,
         _ if replay.iter().flat_map(|replay| &replay.obstacles).any(|obstacle| obstacle.kind.is_failure()) => {
             RedisAnswer::HasObstacle
+        }
+        // A prefix's own tag is hashed instead of the id.
+        _ if redis.ids().is_some_and(has_tagged_prefix) && redis.keys_in_one_slot() < redis.input_keys() => {
+            RedisAnswer::PatternsSpanSlots
         }
         // An id's keys are a group for certain.
         (_, Some(tagging)) if tagging.ids.is_some() && !tagging.is_on && tagging.split > 0 => {

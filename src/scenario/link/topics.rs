@@ -120,6 +120,9 @@ impl<'a> Parser<'a> {
         }
         if scenario.is_own && !self.has_join {
             scenario.join = Join::None;
+            for issue in issues.iter_mut().filter(|issue| issue.field == "join") {
+                issue.kept = Join::None.id().into();
+            }
         }
         let exists = |setting: &Setting| match setting.topic() {
             Some(id) => id.index() < count,

@@ -1,8 +1,9 @@
 //! The same clusters with every kind of join, without their keys, and with the default assignors of other libraries.
 
 use copartition::{
-    say::{Words, claims::Claims},
-    scenario::{Lang, Panel, Scenario},
+    report::report,
+    say::{Voice, Words, claims::Claims},
+    scenario::{Lang, Panel, Scenario, link},
 };
 
 use super::{
@@ -100,4 +101,22 @@ fn no_option_adds_partitions_that_it_does_not_need() {
         }
     }
     assert!(options > 10);
+}
+
+#[test]
+fn no_headline_keeps_a_placeholder() {
+    let languages = [Lang::En, Lang::Id].map(Words::of);
+    let described = ["patterns=k-<1..500>", "patterns=k-<1..500>&rows=hot&shares=hot,40"];
+    // Redis has braces of its own.
+    for panel in Panel::ALL.iter().copied().filter(|panel| *panel != Panel::Redis) {
+        for case in (0..8).map(Case::new) {
+            let with = |keys| link::read(&format!("{}&{keys}&panel={}", case.link(), panel.id()), None).0;
+            for scenario in described.map(with).into_iter().chain([case.scenario(panel)]) {
+                let report = report(&scenario, Vec::new());
+                for text in languages.iter().map(|words| Voice::new(&report, words).sentence().plain()) {
+                    assert!(!text.contains('{'), "{text}: {}", report.link);
+                }
+            }
+        }
+    }
 }

@@ -298,6 +298,7 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
         ratio = ratio,
         key = voice.short_key(load.busiest_key.as_deref()),
         share = voice.percent(load.busiest_key_share),
+        busiest = voice.percent(load.busiest_share),
         n = load.keys,
         m = keys_on_busiest,
     ];

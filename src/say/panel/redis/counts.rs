@@ -9,7 +9,7 @@ use super::{
 use crate::{
     report::{
         panel::redis::{Balance, RedisAnswer, answer, objection},
-        redis::Example,
+        redis::{Example, TaggingReport},
     },
     say::{Sentence, Text, Voice},
 };
@@ -19,7 +19,8 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let redis = &voice.report.redis;
     let tagging = redis.tagging.as_deref().filter(|tagging| tagging.is_auto && tagging.groups > 0)?;
     let (overload, adds_tags) = (overload(voice), tagging.is_on && tagging.renamed > 0);
-    let applies = tagging.ids.is_some() || adds_tags && (redis.is_small() || overload.is_some());
+    let groups_ids = tagging.ids.is_some() && answer(voice.report) != RedisAnswer::PatternsSpanSlots;
+    let applies = groups_ids || tagging.ids.is_none() && adds_tags && (redis.is_small() || overload.is_some());
     if !applies || redis.command.is_typed() || tagging.replay.is_some() || objection(voice.report).is_some() {
         return None;
     }
@@ -38,6 +39,9 @@ pub(in crate::say) fn overloaded_result(voice: &Voice) -> Option<Text> {
 pub(in crate::say) fn shared_slots(voice: &Voice) -> Option<Text> {
     let (redis, settings) = (&voice.report.redis, &voice.report.settings);
     let (all, together, are_pairs) = match redis.tagging.as_deref() {
+        Some(TaggingReport { ids: Some(ids), .. }) if answer(voice.report) == RedisAnswer::PatternsSpanSlots => {
+            (ids.count, ids.count + redis.keys_in_one_slot() - redis.input_keys(), ids.names_each == 2)
+        }
         Some(tagging) => {
             let [groups, split] = tagging.shown_groups();
             (groups, groups - split, tagging.has_only_pairs())

@@ -1,0 +1,52 @@
+// The README's picture of a live room: the slide with the attendees' keys, beside one of their phones.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { readLesson, serve } from '../workshop/server.mjs';
+
+const KEYS = ['maple', 'birch', 'cedar', 'aspen', 'willow', 'rowan', 'alder'];
+const HEIGHT = 600;
+
+/** @param {import('@playwright/test').Browser} browser @param {string} path */
+export async function recordRoom(browser, path) {
+  const folder = mkdtempSync(join(tmpdir(), 'room-'));
+  const lesson = await readLesson('partitions');
+  const server = await serve({ site: 'dist/site', folder, host: '127.0.0.1', port: 0, lesson });
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  /** @param {string} address @param {number} width */
+  const open = async (address, width) => {
+    const page = await browser.newPage({ viewport: { width, height: HEIGHT }, locale: 'en', reducedMotion: 'reduce' });
+    await page.goto(`http://127.0.0.1:${port}${address}`);
+    return page;
+  };
+  const slide = await open(`/?presenter=${server.access.token}#v1:lesson=partitions&view=present`, 1066);
+  await slide.getByText('0 joined').waitFor();
+  const phones = await Promise.all(KEYS.map(() => open('/join', 360)));
+  await slide.getByText(`${KEYS.length} joined`).waitFor();
+  const [shown] = phones;
+  for (const next of [shown.locator('.lesson'), shown.locator('[data-guess="3"]')]) {
+    await slide.keyboard.press('PageDown');
+    await next.waitFor();
+  }
+  for (const [index, phone] of phones.entries()) await phone.locator(`[data-guess="${index < 2 ? 1 : 3}"]`).click();
+  await slide.getByText(`${KEYS.length} of ${KEYS.length} have voted`).waitFor();
+  await slide.keyboard.press('PageDown');
+  for (const [index, phone] of phones.entries()) {
+    await phone.locator('.key-field input').fill(KEYS[index]);
+    await phone.keyboard.press('Enter');
+  }
+  await slide.getByText(`${KEYS.length} of ${KEYS.length} sent a key`).waitFor();
+  await slide.getByRole('button', { name: 'Show the names' }).click();
+  await shown.getByText(KEYS[1]).first().waitFor();
+
+  const shots = await Promise.all([slide, shown].map((page) => page.screenshot()));
+  const images = shots.map((shot) => `<img src="data:image/png;base64,${shot.toString('base64')}">`);
+  const sheet = await browser.newPage();
+  const style = 'main{display:flex;gap:12px;width:max-content;padding:12px;background:#d5d9de}img{border-radius:8px}';
+  await sheet.setContent(`<style>${style}</style><main>${images.join('')}</main>`);
+  await sheet.locator('main').screenshot({ path });
+  server.close().closeAllConnections();
+  rmSync(folder, { recursive: true });
+}
