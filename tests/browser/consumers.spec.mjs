@@ -189,7 +189,7 @@ test("consumers: a share group has no numbers, and says what to take for a join"
   await axe(page);
   await select(page, "join").selectOption("none");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "members-share");
-  await select(page, "join").selectOption("keyed");
+  await page.getByRole("checkbox", { name: "Joined by key" }).check();
   await applyFix(page);
   await expect(select(page, "assignor")).toHaveValue("range");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-together");

@@ -17,7 +17,9 @@ async function charts(page) {
   await settled(page);
   const canvases = page.locator('canvas:not([data-of="redis"] *)').filter({ visible: true });
   await expect(canvases).toHaveCount(3);
-  for (const canvas of await canvases.all()) await expect(canvas).toBeInViewport({ ratio: 0.9 });
+  // On a phone, the sentence about a change takes a line above the small charts.
+  const ratio = page.viewportSize().width < 600 && (await page.locator('.last-change').isVisible()) ? 0.6 : 0.9;
+  for (const canvas of await canvases.all()) await expect(canvas).toBeInViewport({ ratio });
   const drawn = await canvases.evaluateAll((all) =>
     all.map((canvas) => {
       const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d');

@@ -23,6 +23,7 @@ export class Language {
     clientNames(): ClientName[];
     facts(client: string): ClientFacts | undefined;
     hash(client: string): string;
+    leadingClients(): string[];
     libraries(client: string): string[];
     constructor(lang: string, json: string);
     parseLine(line: string): ParsedLine;
@@ -120,6 +121,7 @@ export class View {
     editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
     figure(language: Language, picture: string): string;
+    followChange(previous: View, field?: string | null): void;
     forgetBefore(): void;
     formatFor(topic: string, client: string): string | undefined;
     goal(language: Language): string | undefined;
@@ -128,6 +130,7 @@ export class View {
     keyLabel(id: number): string | undefined;
     keyRow(id: number): KeyRow | undefined;
     keys(query: KeyQuery): KeyWindow;
+    lastChange(language: Language): string | undefined;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
     means(pick: string): Uint32Array;
@@ -161,11 +164,11 @@ export class View {
     usualValues(language: Language, field: string): string[];
     valueName(language: Language, field: string, value: string): string;
     ways(language: Language, after: View): Way[];
-    why(language: Language, draft: string, key?: number | null, key_columns?: number | null): SaidWhy | undefined;
+    why(language: Language, draft: string, key?: number | null, key_columns?: number | null, selection?: string | null): SaidWhy | undefined;
+    widerSentence(language: Language, client_ids: string | null | undefined, columns: number): Sentence;
     readonly chartsCommand: boolean;
     readonly leastHotSalt: number | undefined;
     readonly maxSaltBuckets: number;
-    readonly takesAssumed: boolean;
 }
 
 export function __wbg_reset_state(): void;
@@ -537,6 +540,7 @@ export interface DrawOptions {
     draft?: string;
     explained?: number;
     traceless?: boolean;
+    lastChange?: boolean;
     captioned?: boolean;
     clientIds?: string;
 }
