@@ -281,7 +281,7 @@ mod tests {
         for (fields, part, is_said) in [
             (small_sample, "If the load is even", true),
             ("a=8&patterns=rider-<1..500>", "% of the traffic, from 80 of the 500 keys", true),
-            ("rows=alice;bob&redis.keys=auto&redis.tags=on&redis.a={app}:<key>&panel=redis", "CROSSSLOT", true),
+            ("rows=alice;bob&redis.keys=auto&redis.tags=on&redis.a={app}:<key>&panel=redis", "different slots", true),
             (three_topics, "is not co-partitioned with", true),
             (three_topics, "Assuming", false),
             (many_keys, "of the first 1,000 keys would match", true),
