@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { choices } from "../engine.mjs";
-import { axe, expect, go, open, sentence, test } from "./support.mjs";
+import { axe, expect, go, open, sentence, test, withLongerNames } from "./support.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 
@@ -67,9 +67,7 @@ async function expectSame(page, html, name) {
   // The command line words a resize as a condition, and the page with "would".
   shown.lead = shown.lead.replace(/^(?:Growing|Shrinking) (to \d+) would move (.*)\.$/, "$1: $2");
   figure.lead = figure.lead.replace(/^If you go from \d+ partitions (to \d+), (?:then )?(.*) move\.$/, "$1: $2");
-  // The page shows more of a name where the headline has room.
-  const parts = figure.lead.split("…").map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
-  if (new RegExp(`^${parts.join("\\S*")}$`).test(shown.lead)) shown.lead = figure.lead;
+  if (withLongerNames(figure.lead).test(shown.lead)) shown.lead = figure.lead;
   // Below the bars of many keys, the page ends with the partition that it follows, and a figure with all keys.
   const followed = shown.reason.search(/ ?(In|Di) partition \d+ (of|pada) .* (match(es)?|selaras)\.$/);
   if (followed >= 0) for (const one of [shown, figure]) one.reason = one.reason.slice(0, followed);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 
 import { choices } from "../engine.mjs";
 import { article, drawn } from "./article.mjs";
-import { expect, go, menu, open, preset, settled, test, violations } from "./support.mjs";
+import { expect, go, menu, open, preset, settled, test, violations, withLongerNames } from "./support.mjs";
 
 const WORDS = JSON.parse(readFileSync(new URL("../../www/pkg/en.json", import.meta.url), "utf8"));
 
@@ -31,7 +31,7 @@ test("every example is chosen by keyboard alone, and shows its name, question an
       const parts = shadowRoot.querySelectorAll(".says > strong, .says > span > :last-child, .assumed:not([hidden])");
       return [[...parts].map(({ textContent }) => textContent).filter(Boolean).join(" ").trim(), sentence, report.answer.id];
     });
-    expect(shown, id).toBe(sentence);
+    expect(shown, id).toMatch(withLongerNames(sentence));
     await expect(page.locator("[data-verdict]"), id).toHaveAttribute("data-verdict", answer);
   }
   expect(seen.sort()).toEqual(choices().presets.map(({ id }) => id).sort());

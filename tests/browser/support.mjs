@@ -255,3 +255,9 @@ export function recordChartText(page) {
     };
   });
 }
+
+/** Matches a sentence as the page shows it: where the headline has room, a shortened name keeps more characters. */
+export function withLongerNames(sentence) {
+  const parts = sentence.split("…").map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+  return new RegExp(`^${parts.join("\\S*")}$`);
+}
