@@ -19,9 +19,11 @@ pub(crate) struct Moved {
     pub compared: u32,
 }
 
+type Routing = (Hashing, PartitionCount);
+
 /// Compares a topic of the scenario with its settings `before`. Nothing is compared if the scenario lacks the topic's keys.
 pub(crate) fn count(scenario: &Scenario, id: TopicId, before: &Topic, budget: &Budget) -> Resumable<Moved> {
-    static COUNT: Job<[(Hashing, PartitionCount); 2], (Range<usize>, Moved)> = Job::with_cache_size(1);
+    static COUNT: Job<[Routing; 2], (Range<usize>, Moved)> = Job::with_cache_size(1);
     let rows = &*scenario.rows;
     let has_keys = rows.counted().is_none() && (TopicId::PAIR.contains(&id) || !rows.has_key_per_topic());
     let Some(now) = scenario.topic(id).filter(|_| has_keys) else { return Ok(Moved::default()) };

@@ -34,17 +34,17 @@ impl<'a> Names<'a> {
         let (labels, max_lines) = (&pen.look.labels, (rect.height / NAME_HEIGHT) as usize);
         let with_first = |named: usize| {
             let unnamed = cell.keys.saturating_sub(named as u64);
-            let rest = if unnamed > 0 { fill(labels.more(), &number::count(unnamed, labels)) } else { String::new() };
+            let more = if unnamed > 0 { fill(labels.more(), &number::count(unnamed, labels)) } else { String::new() };
             let lines = max_lines.min(named + usize::from(unnamed > 0));
             let column_width = rect.width / named.div_ceil(lines) as f64;
             let shares_line = unnamed > 0 && named.is_multiple_of(lines);
             let label = |(index, &(id, key)): (usize, &(u32, &str))| {
-                let taken = if shares_line && index + 1 == named { GAP + Font::LABEL.text_width(&rest) } else { 0.0 };
+                let taken = if shares_line && index + 1 == named { GAP + Font::LABEL.text_width(&more) } else { 0.0 };
                 let room = Font::KEY.columns_in((column_width - NAME_INDENT - taken).max(0.0));
                 Some((id, key_labels::label(report, key, room)?))
             };
             let keys = keys[..named].iter().enumerate().map(label).collect::<Option<_>>()?;
-            Some(Self { cell, rect, keys, rest, lines, column_width })
+            Some(Self { cell, rect, keys, rest: more, lines, column_width })
         };
         (max_lines > 0).then(|| (1..=keys.len()).rev().find_map(with_first))?
     }

@@ -73,7 +73,7 @@ pub fn offers(id: &str) -> Vec<&'static Partitioner> {
 
 /// The id to pass to [`resolve`] for the client `id` configured with the partitioner `row`, usually one of its [`offers`].
 ///
-/// It is `alias/row` if the client is an [`Alias`](super::Alias), and otherwise the partitioner's own id.
+/// It is `alias/row` if the client is an [`Alias`], and otherwise the partitioner's own id.
 ///
 /// It does not check that the client supports that partitioner.
 ///

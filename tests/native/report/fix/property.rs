@@ -158,7 +158,7 @@ fn is_consistent(Case { report, headline, verdict }: &Case) {
         "on" => assert!(verdict.fixes.is_empty() || report.plan.is_some(), "{context}"),
         // The headline has the condition under which this join works.
         "off" if headline.starts_with("The join works if the lookup drops") => {
-            assert!(verdict.fixes.is_empty(), "{context}")
+            assert!(verdict.fixes.is_empty(), "{context}");
         }
         "off" => assert!(!verdict.fixes.is_empty() || verdict.advice.is_some(), "{context}"),
         _ => {}
