@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { readLesson, serve } from '../workshop/server.mjs';
 
 const KEYS = ['maple', 'birch', 'cedar', 'aspen', 'willow', 'rowan', 'alder'];
-const HEIGHT = 600;
+const HEIGHT = 720;
 
 /** @param {import('@playwright/test').Browser} browser @param {string} path */
 export async function recordRoom(browser, path) {
@@ -21,9 +21,9 @@ export async function recordRoom(browser, path) {
     await page.goto(`http://127.0.0.1:${port}${address}`);
     return page;
   };
-  const slide = await open(`/?presenter=${server.access.token}#v1:lesson=partitions&view=present`, 1066);
+  const slide = await open(`/?presenter=${server.access.token}#v1:lesson=partitions&view=present`, 1280);
   await slide.getByText('0 joined').waitFor();
-  const phones = await Promise.all(KEYS.map(() => open('/join', 360)));
+  const phones = await Promise.all(KEYS.map(() => open('/join', 412)));
   await slide.getByText(`${KEYS.length} joined`).waitFor();
   const [shown] = phones;
   for (const next of [shown.locator('.lesson'), shown.locator('[data-guess="3"]')]) {
