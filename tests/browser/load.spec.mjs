@@ -169,6 +169,7 @@ test("lines that bring keys are there to copy", async ({ page, context }) => {
   await act(page, "edit").click();
   await page.getByText("Commands to export your keys").click();
   await page.getByRole("button", { name: "Copy command: With kcat" }).click();
+  await expect(page.locator("[data-done]")).toHaveCount(1);
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   // As in the manual.
   expect(readFileSync(new URL("../../docs/files.md", import.meta.url), "utf8")).toContain(`\n${copied}\n`);
