@@ -119,7 +119,10 @@ async function memory(page, client) {
   await page.evaluate(async () => {
     const element = document.querySelector("co-partition");
     element.link = "v1:";
-    await element.settled;
+    await new Promise((resolve, reject) => {
+      element.settled.then(resolve);
+      setTimeout(reject, 60_000, new Error("the element does not settle"));
+    });
   });
   await client.send("HeapProfiler.collectGarbage");
   const { usedSize, embedderHeapUsedSize = 0 } = await client.send("Runtime.getHeapUsage");

@@ -13,6 +13,8 @@ import { isAlone } from '../base/files.js';
 /** So many milliseconds of the page's own thread are taken at a time: half of a picture. */
 const SLICE = 8;
 
+const closed = () => new DOMException('closed', 'AbortError');
+
 /** @param {Source} source */
 const blobOf = (source) => (source instanceof Blob ? source : new Blob([/** @type {BlobPart} */ (source)]));
 
@@ -94,7 +96,7 @@ export class DataReader {
    * Ends the worker and what it does; the next file starts another.
    * @param {Error} [reason]
    */
-  close(reason = new DOMException('closed', 'AbortError')) {
+  close(reason = closed()) {
     this.#worker?.then((worker) => worker?.terminate());
     this.#worker = null;
     for (const { reject } of this.#waiting.values()) reject(reason);
@@ -110,8 +112,11 @@ export class DataReader {
    */
   async #ask(type, blob, wanted, { progress, signal }) {
     signal?.throwIfAborted();
-    const worker = await this.start();
+    const starting = this.start();
+    const worker = await starting;
     signal?.throwIfAborted();
+    // A worker that was closed while it started never answers.
+    if (starting !== this.#worker) throw closed();
     if (!worker) return null;
     const id = ++this.#last;
     return new Promise((resolve, reject) => {
