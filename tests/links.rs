@@ -134,6 +134,11 @@ fn links_of_537aa1f3_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("537aa1f3", 6);
 }
 
+#[test]
+fn links_of_86e51403_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("86e51403", 14);
+}
+
 /// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {
@@ -169,6 +174,11 @@ fn cluster_output_of_fe844d6d_keeps_every_fact() {
 #[test]
 fn cluster_output_of_75685204_keeps_every_fact() {
     assert_cluster_output_keeps_every_fact("75685204");
+}
+
+#[test]
+fn cluster_output_of_86e51403_keeps_every_fact() {
+    assert_cluster_output_keeps_every_fact("86e51403");
 }
 
 #[test]

@@ -74,6 +74,9 @@ mod signatures_573b8932;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_75685204.rs"]
 mod signatures_75685204;
+#[cfg(feature = "say")]
+#[path = "programs/signatures_86e51403.rs"]
+mod signatures_86e51403;
 #[cfg(all(feature = "data", feature = "svg"))]
 #[path = "programs/signatures_cae56ab5.rs"]
 mod signatures_cae56ab5;

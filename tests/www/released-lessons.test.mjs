@@ -189,3 +189,40 @@ test('a lesson of 537aa1f3 keeps its task, which the value of its fix solves', a
   assert.equal(attempt('').task.question, fix.task);
   assert.deepEqual([attempt('').isSolved, attempt('9').isSolved, attempt('12').isSolved], [false, false, true]);
 });
+
+test('a lesson of 86e51403 keeps its goal, and the values that solve it', async () => {
+  const counts = ['1', '2', '3', '4', '5', '6', '7', '8', '12'];
+  const switched = ['off', 'on'];
+  for (const [fields, change, goal, tried, solutions] of [
+    // UNVR matches with 8 partitions too, but by luck.
+    ['rows=UNVR&b=2', 'b=6', { goal: 'match' }, counts, ['6']],
+    ['topics=1&a=2&patterns=u-<1..9000>', 'a=6', { goal: 'load', limit: 0.19 }, counts, ['6', '7', '8', '12']],
+    ['topics=1&a=2&patterns=u-<1..9000>', 'a=12', { goal: 'load', limit: 0.1 }, counts, ['12']],
+    // The limit is for the topic that the change sets.
+    ['a=2&b=2&patterns=u-<1..9000>', 'b=6', { goal: 'load', limit: 0.19 }, counts, ['6', '7', '8', '12']],
+    ['b=6&members=4&assignor=roundrobin', 'members=3', { goal: 'same-consumer' }, counts, ['1', '2', '3', '6']],
+    ['b=6&members=9&panel=consumers', 'members=6', { goal: 'no-idle' }, counts, ['6']],
+    ['panel=redis', 'tags=on', { goal: 'own-slot' }, switched, ['on']],
+    ['origin=own&rows=a:1;b:1;a:2;b:2&panel=redis', 'redis.tags=on', { goal: 'own-slot' }, switched, ['on']],
+  ]) {
+    const fix = { text: 'Ours.', change: 1, task: 'Fix it.', ...goal };
+    const file = JSON.stringify({ steps: [{ link: `v1:${fields}`, question: 'How many?', changes: [change], fix }] });
+    const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+    const solves = (value) => english.open(steps[0], `v1:lesson.page=task&lesson.values=${value}`).attempt.isSolved;
+    assert.deepEqual(tried.filter(solves), solutions, file);
+  }
+});
+
+test('a lesson of 86e51403 whose goal gives no task opens with a plain fix', async () => {
+  for (const [fields, goal] of [
+    ['a=8&b=8', { goal: 'match' }],
+    ['a=4&b=8', { goal: 'match' }],
+    ['a=6&b=8', { goal: 'unknown' }],
+    ['a=6&b=8', { goal: 'load' }],
+  ]) {
+    const fix = { text: 'Ours.', change: 1, task: 'Fix it.', ...goal };
+    const file = JSON.stringify({ steps: [{ link: `v1:${fields}`, question: 'How many?', changes: ['b=6'], fix }] });
+    const { steps } = await courseOf(placeIn(`v1:lesson=own&lesson.text=${encodeURIComponent(file)}`), 'en');
+    assert.equal(english.open(steps[0], 'v1:lesson.guess=0').path.at(-1).page, 'fix', file);
+  }
+});

@@ -155,3 +155,15 @@ test("the worker has no dynamic import, which Vite 7 and earlier cannot build", 
   const imports = Object.values(metafile.inputs).flatMap((input) => input.imports);
   assert.deepEqual([...new Set(imports.map(({ kind }) => kind))], ["import-statement"]);
 });
+
+test("the loader of 86e51403 keeps its export and its file name", async () => {
+  const files = [installed, join(root, "www"), join(dist, "site")].map((folder) => join(folder, "co-partition-lazy.js"));
+  assert.deepEqual(files.filter((file) => !existsSync(file)), []);
+  assert.ok(unzipSync(readFileSync(join(dist, "site/copartition.zip")))["copartition/co-partition-lazy.js"]);
+
+  const { warnings, outputFiles } = await bundle('import "copartition/lazy";');
+  assert.deepEqual(warnings.map(({ text }) => text), []);
+  assert.match(outputFiles[0].text, /customElements/);
+  const { status, stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "--eval", 'import "copartition/lazy";'], { cwd: project, encoding: "utf8" });
+  assert.deepEqual([status, stdout, stderr], [0, "", ""]);
+});

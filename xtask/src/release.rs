@@ -8,7 +8,7 @@ use crate::project::{self, command, output, root, run};
 use crate::{needs, tools};
 
 /// The latest release, whose Rust API must keep working.
-const BASELINE: &str = "537aa1f3";
+const BASELINE: &str = "86e51403";
 
 /// Compares the libraries with [`BASELINE`]. As a minor release, since a new 0.x version would be allowed to break anything.
 pub fn check_compatibility() -> Result {
