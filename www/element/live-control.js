@@ -1,5 +1,9 @@
 // Finds the control that takes the place of a static figure's button. Published posts contain these names and values.
 
+/** `checkVisibility` needs Safari 17.4. @param {HTMLElement} control */
+const isVisible = (control) =>
+  control.getClientRects().length > 0 && getComputedStyle(control).visibility === 'visible';
+
 /** @param {HTMLElement} view @param {HTMLButtonElement} button @returns {HTMLElement | undefined} */
 export function liveControl(view, { name, value }) {
   const stepper = `.stepper:has([data-field="${CSS.escape(name)}"])`;
@@ -13,5 +17,5 @@ export function liveControl(view, { name, value }) {
   };
   const selector = selectors[name] ?? `${stepper} .step:${value === '-1' ? 'first' : 'last'}-child`;
   const controls = /** @type {HTMLElement[]} */ ([...view.querySelectorAll(selector)]);
-  return controls.find((control) => control.checkVisibility({ checkVisibilityCSS: true }));
+  return controls.find(isVisible);
 }

@@ -96,6 +96,7 @@ const rest = () =>
  * @returns {{read: () => Promise<{done: boolean, value?: Uint8Array}>, cancel: () => Promise<void>}}
  */
 function chunksOf(blob) {
+  if (typeof ReadableStreamBYOBReader === 'undefined') return blob.stream().getReader();
   /** @type {ReadableStreamBYOBReader} */
   let reader;
   try {

@@ -8,13 +8,15 @@
 export async function copy(text) {
   const coming = Promise.resolve(text);
   if (!navigator.clipboard) return coming.then(copyByCommand, () => false);
+  const copyLater = () => coming.then((text) => navigator.clipboard.writeText(text)).then(() => true, () => false);
+  if (typeof ClipboardItem === 'undefined' || !navigator.clipboard.write) return copyLater();
   try {
     const blob = coming.then((text) => new Blob([text], { type: 'text/plain' }));
     await navigator.clipboard.write([new ClipboardItem({ 'text/plain': blob })]);
     return true;
   } catch {
-    // A browser that takes no promise, or no item.
-    return coming.then((text) => navigator.clipboard.writeText(text)).then(() => true, () => false);
+    // A browser that takes no promise.
+    return copyLater();
   }
 }
 
