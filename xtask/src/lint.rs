@@ -1,7 +1,7 @@
 //! The checks of `cargo xtask lint`.
 
 use crate::native::{INSPECT, PACKAGES};
-use crate::project::{self, cargo, output};
+use crate::project::{self, cargo, command, output};
 use crate::{Result, build, tools};
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
@@ -44,6 +44,12 @@ pub fn scripts() -> Result {
     tools::packages()?;
     project::run(tools::from_npm("oxlint/bin/oxlint")?.arg("--deny-warnings"))?;
     project::run(tools::from_npm("prettier/bin/prettier.cjs")?.args(["--check", "{www,tests,xtask}/**/*.{js,mjs,css}"]))
+}
+
+/// Checks that the page uses no API that a supported browser lacks.
+pub fn compat() -> Result {
+    tools::packages()?;
+    project::run(command(tools::node()?).arg("xtask/compat/main.mjs"))
 }
 
 /// Builds the API reference without warnings.

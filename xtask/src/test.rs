@@ -65,6 +65,7 @@ impl Step {
 const LINTS: &[Step] = &[
     step("format", FULL, |_| project::run(&mut cargo("fmt --all --check"))),
     step("lint", FULL, |_| lint::scripts()).needs(|_| vec![NODE]),
+    step("compat", FULL, |_| lint::compat()).needs(|_| vec![NODE]),
     step("core", FULL, |_| lint::core()),
     step("clippy", FULL, |_| lint::clippy()).needs(|_| [INSPECT, &[WASM_TARGET]].concat()),
     step("features", FULL, |_| lint::features()),
@@ -252,5 +253,6 @@ fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
 fn types() -> Result {
     build::declarations()?;
     project::run(build::tsc()?.args(["--project", "xtask/workshop/jsconfig.json"]))?;
+    project::run(build::tsc()?.args(["--project", "xtask/compat/jsconfig.json"]))?;
     project::run(build::tsc()?.args(["--project", "tests/types"]))
 }
