@@ -1,87 +1,11 @@
-// A presenter and six phones in a live room, on loopback. Chromium maps a name to it, so that the page is on plain HTTP.
+// A presenter and phones in a live room.
 
 import { writeFileSync } from 'node:fs';
 
-import config from '../../playwright.config.mjs';
-import { readLesson, serve } from '../../xtask/workshop/server.mjs';
-import { axe, test as base, expect, sideways } from './support.mjs';
+import { SHORT, count, each, enter, fits, next, press, setAsleep, shows, test, vote, votes } from './room.mjs';
+import { axe, expect, sideways } from './support.mjs';
 
-const { launchOptions } = config.use;
-const SHORT = 'v1:lesson=partitions&lesson.steps=1,3,4,7,12&view=present';
 const NAMES = ['maple', 'Budi,9999', '<img src=x>', 'birch', 'cedar', 'aspen'];
-
-const test = base.extend({
-  room: async ({ browser }, use, info) => {
-    const [contexts, errors] = [[], []];
-    const room = {
-      async start(lesson = 'partitions', port = 0) {
-        const options = { site: process.env.SITE ?? 'www', folder: info.outputPath('site'), host: '127.0.0.1', port };
-        room.server = await serve({ ...options, lesson: await readLesson(lesson) });
-        room.port = room.server.address().port;
-      },
-      stop: () => new Promise((resolve) => room.server.close(resolve).closeAllConnections()),
-      /** A browser of its own. A stopped server makes requests fail, so only exceptions count as errors. */
-      async device(path, viewport = { width: 390, height: 664 }) {
-        const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
-        contexts.push(context.on('weberror', (error) => errors.push(error.error().stack)));
-        const page = await context.newPage();
-        await page.goto(`http://laptop.test:${room.port}${path}`);
-        return page;
-      },
-      slide: (link = SHORT) =>
-        room.device(`/?presenter=${room.server.access.token}#${link}`, { width: 1280, height: 720 }),
-    };
-    await use(room);
-    await Promise.all([...contexts.map((context) => context.close()), room.stop()]);
-    expect(errors).toEqual([]);
-  },
-});
-test.use({
-  launchOptions: {
-    ...launchOptions,
-    args: [...launchOptions.args, '--no-proxy-server', '--host-resolver-rules=MAP laptop.test 127.0.0.1'],
-  },
-});
-
-const count = (slide) => slide.locator('.room-count');
-const votes = (slide) => slide.locator('.room-votes');
-const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
-const each = (pages, act) => Promise.all(pages.map(act));
-const shows = (pages, text) => each(pages, (page) => expect(page.locator('.lesson .floor')).toContainText(text));
-
-/** Advances by as many pages. */
-async function next(slide, pages = 1) {
-  for (let page = 0; page < pages; page += 1) {
-    const before = await slide.locator('.floor').innerText();
-    await slide.keyboard.press('PageDown');
-    await expect(slide.locator('.floor')).not.toHaveText(before, { useInnerText: true });
-  }
-}
-
-async function vote(phone, option) {
-  await expect(phone.locator('.outcome')).toContainText(/The slide counts it|change your vote/);
-  await phone.locator(`[data-guess="${option}"]`).click();
-  await expect(phone.locator(`[data-guess="${option}"]`)).toHaveAttribute('aria-pressed', 'true');
-}
-
-async function enter(phone, key) {
-  await phone.locator('.key-field input').fill(key);
-  await phone.keyboard.press('Enter');
-}
-
-const setAsleep = (phone, isAsleep) =>
-  phone.evaluate((value) => {
-    Object.defineProperty(document, 'hidden', { value, configurable: true });
-    document.dispatchEvent(new Event('visibilitychange'));
-  }, isAsleep);
-
-/** Neither text is cut off. */
-async function fits(page) {
-  const hidden = await page
-    .locator('.prompt, .outcome')
-    .evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));
-  expect([Math.max(...hidden) <= 1, await sideways(page)]).toEqual([true, 0]);
-}
 
 test('a presenter and six phones go through the 20-minute lesson', async ({ room }) => {
   test.setTimeout(400_000);
@@ -207,6 +131,8 @@ test('the notes view pairs, turns the slide, hides a name and resets a question'
   await expect(count(slide)).toContainText('Hide the names');
   await expect(slide.locator('[data-device]')).toHaveText('●');
   await axe(notes);
+  await press(notes, 'Show ruder again');
+  await expect(slide.locator('[data-device]')).toHaveText('ruder');
   expect(await sideways(notes)).toBe(0);
   await press(notes, 'Reset the question');
   await expect(count(slide)).toHaveText('0 of 1 have voted');

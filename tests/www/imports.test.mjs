@@ -35,6 +35,7 @@ const WWW = {
     'figure',
     'keys',
     'lesson',
+    'room',
     'app',
     'co-partition',
     'co-partition-define',

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { flawOf } from '../../www/room/rules.js';
 import { Refusal, RoomState } from '../../xtask/workshop/room.mjs';
 import { client, deviceId, openRoom, showing } from '../room.mjs';
 
@@ -33,7 +34,8 @@ test('an attendee reads no vote, note or device, and only the names that are sho
   const names = async (action) => slide.post(action).then(async () => (await phone(1).state()).keys);
   assert.deepEqual(await names(showing(1, true)), []);
   assert.deepEqual(await names({ type: 'names', areShown: true }), ['<b>oak', 'rude']);
-  assert.deepEqual(await names({ type: 'hide', device: deviceId(3) }), ['<b>oak']);
+  assert.deepEqual(await names({ type: 'hide', device: deviceId(3), isHidden: true }), ['<b>oak']);
+  assert.deepEqual(await names({ type: 'hide', device: deviceId(3), isHidden: false }), ['<b>oak', 'rude']);
   assert.deepEqual(await names(showing(2)), []);
 });
 
@@ -50,7 +52,7 @@ test('a vote counts once, is fixed by the answer, and starts anew after a reset'
   for (const option of [1, 3, 3]) await phone(1).post(vote(option));
   for (const page of [showing(1, true), showing(1)]) await slide.post(page);
   assert.deepEqual([refusal(await phone(2).post(vote(3))), await votes()], [[409, 'closed'], [3]]);
-  for (const action of [{ type: 'reset', question: 'partitions:1' }, showing(1)]) await slide.post(action);
+  await slide.post({ ...showing(1), type: 'reset' });
   for (const [number, round] of [
     [1, 0],
     [2, 1],
@@ -83,7 +85,7 @@ test('each limit gives a clear refusal', async (context) => {
 });
 
 test('a device has ten actions a second, and counts for five minutes unless it has answered', () => {
-  const state = new RoomState();
+  const state = new RoomState('run');
   for (const action of [{ type: 'open', id: 'room', tab: 'tab' }, showing(1)]) state.present(action, 0);
   for (let now = 0; now < 10; now += 1) state.attend(deviceId(1), vote(1), now);
   assert.throws(() => state.attend(deviceId(1), vote(1), 999), new Refusal('too-fast'));
@@ -93,6 +95,31 @@ test('a device has ten actions a second, and counts for five minutes unless it h
     [299_000, 900_000].map((now) => state.forPresenter(now).present),
     [2, 1],
   );
+});
+
+test('made-up devices fill the room only while they are seen', () => {
+  const state = new RoomState('run');
+  for (const action of [{ type: 'open', id: 'room', tab: 'tab' }, showing(1)]) state.present(action, 0);
+  for (let number = 0; number < 300; number += 1)
+    for (const action of [key(`bot ${number}`), vote(1)]) state.attend(deviceId(number), action, 0);
+  assert.equal(state.forPresenter(0).isFull, true);
+  assert.throws(() => state.see(deviceId(300), 1000), new Refusal('full'));
+  state.see(deviceId(7), 200_000);
+  const { epoch } = state.forAttendees();
+  state.attend(deviceId(300), key('late'), 301_000);
+  const { room, present, isFull } = state.forPresenter(301_000);
+  assert.deepEqual([room.keys.map(([, name]) => name), present, isFull], [['bot 7', 'late'], 2, false]);
+  assert.deepEqual(room.questions['partitions:1'].votes, { [deviceId(7)]: 1 });
+  assert.notEqual(state.forAttendees().epoch, epoch, 'a phone that returns sends its name again');
+});
+
+test('a name must be visible, and may have the joiners that an emoji or a script needs', () => {
+  const blank = ['\u200b', '\u3164', '\u200f', '\u2800', '\u200d', '\ufe0f', '\u0301', ' ', '\u00ad', '\u{e0041}'];
+  for (const name of [...blank, 'Bu\u200bdi', 'Bu\u200ddi', 'Budi\u3164', '\u202eBudi'])
+    assert.equal(flawOf(name), 'name-invalid', JSON.stringify(name));
+  const scotland = '\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}';
+  for (const name of ['👩‍💻', '👩🏽‍💻', '❤️', '🏳️‍🌈', '1️⃣', scotland, 'علی\u200cرضا', 'Zoe\u0308', 'Ni Luh'])
+    assert.equal(flawOf(name), '', name);
 });
 
 test('the code pairs once, five wrong ones void it, and the notes view sends no place', async (context) => {

@@ -151,13 +151,23 @@ function changeOf(change, text) {
 /** A lesson by its name in a link; a name with `.json` is a file beside the page. @param {import('./place.js').Place} place @param {string} lang @returns {Promise<Course>} */
 export async function courseOf({ lesson, own }, lang) {
   if (lesson === OWN) return written(own, OWN);
-  if (lesson.endsWith('.json')) return written(await textOf(lesson), lesson);
+  if (lesson.endsWith('.json')) return hostedCourse(lesson);
   const known = (await courses(lang)).get(lesson);
   if (!known) throw new Unreadable([{ where: 'lesson', code: 'unknown', given: lesson }]);
   return known;
 }
 
+/** The lesson files that were read, so that a lesson runs to its end without a network. @type {Map<string, Course>} */
+const hosted = new Map();
+
 /** @param {string} name a file beside the page */
+async function hostedCourse(name) {
+  const course = hosted.get(name) ?? written(await textOf(name), name);
+  hosted.set(name, course);
+  return course;
+}
+
+/** @param {string} name */
 async function textOf(name) {
   // Only from the page's own folder: another address could be anybody's.
   const isHere = /^[\w-][\w.-]*\.json$/.test(name);

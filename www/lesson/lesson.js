@@ -48,15 +48,6 @@ import { keepsTries } from './task.js';
  * @property {() => void} startOver leaves the lesson for the page's empty key input
  * @property {(link: string | null, field?: string) => void} navigate goes to a place in the lesson, or closes it; `field` is for `cp-change`
  */
-/**
- * @typedef {object} RoomPart The slide or a phone in a live room.
- * @property {boolean} isLive
- * @property {import('./states.js').MoreStates} moreStates
- * @property {(shown: Evaluated, engine: import('./states.js').Engine, render: (shown: Evaluated) => import('./stage.js').Parts) => import('./stage.js').Parts} adapt renders a question's page with what the room adds
- * @property {() => void} rendered
- * @property {(option: number) => boolean} [takesGuess] whether it has taken a guess as a vote
- * @property {(key: string) => boolean} [takesKey] whether it has taken a key as the attendee's name
- */
 /** @typedef {import('./states.js').Evaluated} Evaluated */
 
 /** What is shown to a room is laid out for this many pixels, and enlarged. */
@@ -91,7 +82,7 @@ export class Lesson {
   #movesFocus = false;
   /** @type {Promise<import('../room/room.js').Room | null> | null} */
   #room = null;
-  /** @type {RoomPart | null} */
+  /** @type {import('./room-part.js').RoomPart | null} */
   roomPart = null;
   /** A task's values, if the last move lowered a number. @type {string | null} */
   #lowered = null;
@@ -150,6 +141,11 @@ export class Lesson {
   get isSolvedAlone() {
     const { step } = this.#place;
     return this.step?.puzzle ? this.#guesses.get(step) === SOLVED : Boolean(this.#attempt?.isSolved) && this.#guesses.get(taskOf(step)) === SOLVED;
+  }
+
+  /** Whether the student has begun the open task, and not solved it yet. */
+  get isMidTask() {
+    return this.#attempt?.isSolved === false && this.#place.values !== '';
   }
 
   /** Resolves once its figure is at rest. */
@@ -212,10 +208,10 @@ export class Lesson {
     try {
       if (wrong) throw wrong;
       this.#open({ ...engine, place, course }, asked, theme, [...all.values()], editor?.Composer);
-      this.roomPart?.rendered();
     } catch (error) {
       this.#refuse(error, words, [...all.values()]);
     }
+    this.roomPart?.rendered();
     const heading = this.floor.querySelector(this.#attempt?.isSolved ? '.solution p' : '.told, .task h2, .outcome h2') ?? this.floor.querySelector('h2');
     if (this.#movesFocus && heading instanceof HTMLElement) heading.focus({ preventScroll: true });
     this.#movesFocus = false;
@@ -354,13 +350,13 @@ export class Lesson {
     this.#change({ ...place, change: current?.change ?? 0 }, entered ?? current?.scenario ?? start);
   }
 
-  /** Goes to the presenter's page. The student's own values in its task stay. @param {Partial<Place>} to @param {string} scenario */
+  /** Goes to the presenter's page. The student's own values in its task or puzzle stay. @param {Partial<Place>} to @param {string} scenario */
   follow(to, scenario) {
     const place = { ...this.#place, ...to };
     const isSameLesson = place.lesson + place.own === this.#allGuesses.lesson;
     const values = isSameLesson && place.page === 'task' ? this.#guesses.values.get(place.step) ?? '' : '';
     this.#movesFocus = true;
-    this.#change({ ...place, values }, scenario);
+    this.#change({ ...place, values }, (isSameLesson && this.#guesses.entered.get(place.step)) || scenario);
   }
 
   /** Another setting of a puzzle. Changes in quick succession make one history entry. @param {string} scenario */
@@ -384,7 +380,7 @@ export class Lesson {
   next() {
     if (this.#showsJoin) return this.toggleJoin();
     if (!this.step || !this.#shown) return;
-    const move = forward(this.step, this.#shown);
+    const move = forward(this.step, { ...this.#shown, guess: this.roomPart?.vote ?? this.#shown.guess });
     if (move) this.go(move);
     else this.#nextStep();
   }

@@ -13,6 +13,12 @@ const TYPED = ['input', 'textarea', 'select'];
 const PRESSED = ['button', 'a', 'summary', 'canvas'];
 const OF_REMOTES = ['PageDown', 'PageUp'];
 
+/** Whether a key is typed into a field or a menu. @param {KeyboardEvent} event */
+export function isInField(event) {
+  const [target] = event.composedPath();
+  return target instanceof Element && TYPED.includes(target.localName);
+}
+
 export class Remote {
   #lesson;
   #host;
@@ -35,7 +41,7 @@ export class Remote {
     if (target instanceof HTMLInputElement && leavesField && !isComposing(event))
       return /** @type {HTMLElement | null} */ (this.#lesson.element.querySelector('.outcome h2'))?.focus();
     // A control that has the focus keeps what it is used with.
-    if (TYPED.includes(kind) && !OF_REMOTES.includes(event.key)) return;
+    if (isInField(event) && !OF_REMOTES.includes(event.key)) return;
     if (PRESSED.includes(kind) && event.key === ' ') return;
     // In an article only a number is the lesson's, and only there.
     const isWhole = capabilitiesOf(this.#host).tools;

@@ -19,6 +19,9 @@ root.lang = navigator.languages.some((lang) => /^(id|in)\b/i.test(lang)) ? 'id' 
 // The engine compiles while the words download. The element reports a failure.
 choices().catch(() => {});
 
+/** Only a page that the workshop's server serves has a room. */
+const room = document.querySelector('meta[name="copartition-room"]') && import('../room/room.js').catch(() => null);
+
 /** @type {import('./address.js').Shown} */
 let inAddress = { length: 0, beside: false, kept: true };
 
@@ -72,6 +75,7 @@ async function follow() {
   document.getElementById('help')?.setAttribute('href', words.lang === 'en' ? 'help/guide.html' : 'help/guide.id.html');
   const note = /** @type {HTMLElement} */ (document.getElementById('note'));
   setText(note, linkNote() && words.text(linkNote(), { n: inAddress.length }));
+  (await room)?.showWayBack(element, words.lang);
 }
 
 document.getElementById('skip')?.addEventListener('click', (event) => {

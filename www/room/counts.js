@@ -1,6 +1,7 @@
 // The room's numbers, as the slide and the notes view show them.
 
 import { el } from '../ui/dom.js';
+import { MIN_KEYS } from './rules.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('./protocol.js').Question} Question */
@@ -47,9 +48,15 @@ export function tally({ votes, right }, choices, words) {
   return [el('p', {}, words.text('votes', { n: all.length }, all.length)), el('ul', { class: 'room-tally' }, ...rows)];
 }
 
-/** `null` unless the question has closed with votes. @param {Question | undefined} question */
+/** How many more different names *This room* needs; nothing if it has enough. @param {string[]} names @param {Words} words */
+export function missingNames(names, words) {
+  const n = MIN_KEYS - new Set(names).size;
+  return n > 0 ? [el('p', { class: 'room-missing' }, words.text('needsNames', { n }, n))] : [];
+}
+
+/** `null` without votes. @param {Question | undefined} question */
 export function rightShare(question) {
-  const votes = question?.state === 'closed' ? Object.values(question.votes) : [];
+  const votes = Object.values(question?.votes ?? {});
   return votes.length > 0 ? votes.filter((option) => question?.right.includes(option)).length / votes.length : null;
 }
 

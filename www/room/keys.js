@@ -2,6 +2,7 @@
 
 import { encodeValue, linkField, replaceFields } from '../base/fields.js';
 import { attemptAt } from '../lesson/task.js';
+import { MIN_KEYS } from './rules.js';
 import { roomWords } from './words.js';
 
 /** @typedef {import('../lesson/states.js').Engine} Engine */
@@ -9,8 +10,6 @@ import { roomWords } from './words.js';
 
 /** The lesson that has the room's keys. */
 export const LESSON = 'partitions';
-/** Fewer would prove nothing. */
-const MIN_KEYS = 5;
 
 /** By scenario and key. @type {Map<string, number | null | undefined>} */
 const partitions = new Map();
@@ -32,9 +31,9 @@ export function withRecords(shown, keys, { evaluate, words }) {
     ...own,
     ...placed.filter(({ partition }) => partition === number).map(({ record }) => record),
   ]);
-  const [{ partition, record }, n] = [placed[placed.length - 1], keys.length];
+  const [{ partition, record }, n] = [placed[placed.length - 1], new Set(keys.map(({ name }) => name)).size];
   const sentence =
-    n === 1 && record.key
+    keys.length === 1 && record.key
       ? words.text('lesson.sent', { n, key: record.key, partition: String(partition) }, n)
       : roomWords(words.lang).text('queues', { n }, n);
   shown.answer.headline = [sentence];

@@ -2,7 +2,7 @@
 
 import { el, patch, setText } from '../ui/dom.js';
 import { Connection, post } from './connection.js';
-import { COUNTS_STYLE, progress, tally } from './counts.js';
+import { COUNTS_STYLE, missingNames, progress, tally } from './counts.js';
 import { store, stored } from './storage.js';
 import { roomWords } from './words.js';
 
@@ -20,13 +20,21 @@ const clockTime = (seconds) => `${Math.floor(seconds / 60)}:${String(Math.floor(
 const button = (text, action, label = null) =>
   el('button', { type: 'button', value: JSON.stringify(action), 'aria-label': label }, text);
 
+/** Hides a name, or shows it again. @param {string} device @param {string} name @param {boolean} isHidden */
+function nameButton(device, name, isHidden) {
+  const label = words.text(isHidden ? 'showName' : 'hideName', { name });
+  const element = button(`${name} ${isHidden ? '↺' : '×'}`, { type: 'hide', device, isHidden: !isHidden }, label);
+  element.classList.toggle('hidden-name', isHidden);
+  return element;
+}
+
 function showLanguage() {
   document.documentElement.lang = words.lang;
   document.title = words.text('notes.title');
 }
 
 /** @param {Snapshot} snapshot */
-function pageNodes({ room, present }) {
+function pageNodes({ room, present, isFull }) {
   if (!room?.notes || !room.page) return [el('h1', {}, words.text('notes.waiting'))];
   const { notes, page, keys, hidden, showsNames } = room;
   const question = room.questions[page.question];
@@ -35,17 +43,19 @@ function pageNodes({ room, present }) {
     ['task', 'solution'].includes(page.place.page) || notes.choices.length === 0
       ? question && progress('solved', question.solved.length, present, words)
       : question && [...progress('voted', votes, present, words), ...tally(question, notes.choices, words).slice(1)];
-  const names = keys
-    .filter(([device]) => !hidden.includes(device))
-    .map(([device, name]) => button(`${name} ×`, { type: 'hide', device }, words.text('hideName', { name })));
+  const isClosed = question?.state === 'closed';
+  const names = keys.map(([device, name]) => nameButton(device, name, hidden.includes(device)));
+  const usable = keys.flatMap(([device, name]) => (hidden.includes(device) ? [] : [name]));
   const toggle = button(words.text(showsNames ? 'hideNames' : 'showNames'), { type: 'names', areShown: !showsNames });
   const reset = button(words.text('notes.reset'), { type: 'command', name: 'reset' });
   return [
     el('h1', {}, notes.title),
     el('p', {}, notes.next && words.text('notes.upcoming', { title: notes.next })),
     el('ul', {}, ...notes.lines.map((line) => el('li', {}, line))),
-    el('div', {}, ...(counts ?? [])),
-    el('div', { class: 'actions' }, keys.length > 0 ? toggle : '', votes > 0 ? reset : ''),
+    el('div', {}, isFull ? el('p', {}, words.text('isFull')) : '', ...(counts ?? [])),
+    el('div', {}, isClosed && page.options > 0 ? words.text('closed') : ''),
+    el('div', { class: 'actions' }, keys.length > 0 ? toggle : '', votes > 0 || isClosed ? reset : ''),
+    el('div', {}, ...(keys.length > 0 ? missingNames(usable, words) : [])),
     el('div', { class: 'actions' }, ...names),
   ];
 }
@@ -85,10 +95,13 @@ function follow(token) {
     pair();
   };
   const { signal } = stopped;
-  const connection = new Connection({ authorization: `Bearer ${token}` }, { onSnapshot, onRefusal }, signal);
+  const listener = (/** @type {import('./connection.js').ConnectionEvent<Snapshot, Action>} */ event) => {
+    if (event.type === 'snapshot') onSnapshot(event.snapshot);
+    else if (event.type !== 'lost') onRefusal(event.code);
+  };
+  const connection = new Connection({ authorization: `Bearer ${token}` }, listener, { signal });
   const press = (/** @type {Event} */ { target }) =>
-    target instanceof HTMLButtonElement &&
-    connection.send(JSON.parse(target.value)).then((code) => code && onRefusal(code));
+    target instanceof HTMLButtonElement && connection.send(JSON.parse(target.value));
   main.addEventListener('click', press, { signal });
   setInterval(() => tick(), 1000);
 }

@@ -1,24 +1,34 @@
 // Describes the page that a lesson shows: for the phones that follow it, and for the notes view.
 
+import { OWN } from '../lesson/course.js';
 import { forward } from '../lesson/moves.js';
 import { introduces, positionOf, stepBeside } from '../lesson/selection.js';
 import { LESSON } from './keys.js';
+import { roomWords } from './words.js';
 
-/** @typedef {import('../lesson/lesson.js').Lesson} Lesson */
+/** @typedef {Pick<import('../lesson/lesson.js').Lesson, 'place' | 'course' | 'step' | 'shown' | 'engine' | 'isSolvedAlone' | 'isMidTask'>} Lesson */
 
 /** The pace of a lesson without a schedule. */
 const MINUTES_PER_STEP = 5;
 
-/** @param {string} lesson @param {number} step */
-export const questionId = (lesson, step) => `${lesson}:${step}`;
+/** FNV-1a of a text's characters. @param {string} text */
+const hash = (text) =>
+  Array.from(text).reduce((sum, char) => Math.imul(sum ^ Number(char.codePointAt(0)), 0x01000193), 0x811c9dc5) >>> 0;
+
+/** Own lessons share a name, so their text tells them apart. @param {import('../lesson/course.js').Course} course @param {number} step */
+export const questionId = ({ name, text }, step) => `${text ? hash(text) : name}:${step}`;
 
 /** @param {Lesson} lesson @returns {import('./protocol.js').Page} */
-export function pageOf({ place: { lesson, steps, own, step, page, change }, shown, step: open }) {
-  const isAsked = shown && !shown.current && !shown.intro && page !== 'start';
+export function pageOf({ place, course, shown, step: open }) {
+  const { steps, step, page, change, presents } = place;
+  const isAsked = shown && !shown.current && !shown.intro && !(presents && page === 'start');
+  // Phones get a lesson file's text, so that none keeps an older copy.
+  const [lesson, own] = course?.text ? [OWN, course.text] : [place.lesson, place.own];
+  const scenario = (shown?.current?.isGuess ? null : shown?.current?.scenario) ?? shown?.start ?? 'v1:';
   return {
     place: { lesson, steps, own, step, page, change: Math.max(change, 0) },
-    scenario: (shown?.current?.isGuess ? null : shown?.current?.scenario) ?? shown?.start ?? 'v1:',
-    question: shown ? questionId(lesson, step) : '',
+    scenario: open?.puzzle ? open.link : scenario,
+    question: course && shown ? questionId(course, step) : '',
     options: isAsked ? shown.choices.length : 0,
     isRevealed: Boolean(shown?.current) && !open?.puzzle,
     isRevised: Boolean(open?.revised),
@@ -26,8 +36,26 @@ export function pageOf({ place: { lesson, steps, own, step, page, change }, show
   };
 }
 
+/** @param {Lesson} lesson @returns {import('./attendee-state.js').View} */
+export const attendeeView = (lesson) => ({
+  page: pageOf(lesson),
+  isBusy: lesson.isMidTask,
+  isSolved: lesson.isSolvedAlone,
+});
+
+/** @param {Lesson} lesson @param {boolean} isJoining whether the join slide covers the page @returns {import('./slide-state.js').View} */
+export function slideView(lesson, isJoining) {
+  const { shown, step, place, engine } = lesson;
+  const hasRoomTab = step?.room !== undefined && shown?.current && ['', 'room', 'room-solved'].includes(place.page);
+  return {
+    page: pageOf(lesson),
+    notes: notesOf(lesson, roomWords(engine?.words.lang)),
+    dependsOnRoom: Boolean(isJoining || shown?.records || hasRoomTab),
+  };
+}
+
 /** @param {Lesson} lesson @param {import('../base/words.js').Words} words the room's @returns {import('./protocol.js').Notes} */
-export function notesOf({ place, course, shown, step: open }, words) {
+function notesOf({ place, course, shown, step: open }, words) {
   /** @param {number} step @param {string} page @param {boolean} isRevealed */
   const titleOf = (step, page, isRevealed) => {
     const { subject, question, puzzle } = course?.steps[step - 1] ?? {};

@@ -33,6 +33,8 @@ export interface Question {
   /** A reset starts the next one. */
   round: number;
   state: 'unasked' | 'open' | 'closed';
+  /** The number of its options, and the right ones. */
+  options: number;
   right: number[];
   /** The option of each device, from 1. */
   votes: Record<string, number>;
@@ -57,22 +59,26 @@ export interface Room {
 
 export type Command = 'next' | 'back' | 'reset';
 
-export interface PresenterSnapshot {
+interface Snapshot {
   version: string;
   now: number;
+  /** Changes whenever the server may have lost something that it was sent, so that clients send it again. */
+  epoch: string;
+}
+
+export interface PresenterSnapshot extends Snapshot {
   room: Room | null;
   /** The number of devices in the room. */
   present: number;
+  isFull: boolean;
   /** The notes view's latest presses, for the slide. */
   commands: { number: number; name: Command }[];
 }
 
-export interface AttendeeSnapshot {
-  version: string;
+export interface AttendeeSnapshot extends Snapshot {
   room: string | null;
   page: Page | null;
-  round: number;
-  isOpen: boolean;
+  questions: Record<string, Pick<Question, 'round' | 'state'>>;
   /** The names that the page shows. */
   keys: string[];
 }
@@ -87,8 +93,7 @@ export type PresenterAction =
   | { type: 'open'; id: string; tab: string }
   | { type: 'restore'; room: Room }
   | { type: 'resume'; tab: string }
-  | { type: 'show'; tab: string; page: Page; notes: Notes }
-  | { type: 'reset'; question: string }
+  | { type: 'show' | 'reset'; tab: string; page: Page; notes: Notes }
   | { type: 'names'; areShown: boolean }
-  | { type: 'hide'; device: string }
+  | { type: 'hide'; device: string; isHidden: boolean }
   | { type: 'command'; name: Command };

@@ -8,6 +8,8 @@ import { Slide } from './slide.js';
 import { store, stored } from './storage.js';
 import { ROOM_STYLE } from './style.js';
 
+export { showWayBack } from './way-back.js';
+
 /** Moves the presenter's token out of the address, which the room can see. @returns {string | null} */
 function takeToken() {
   const address = new URL(location.href);

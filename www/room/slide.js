@@ -1,102 +1,59 @@
-// The presenter's slide. It owns the room: it publishes its page, shows the counts, and restores the room to a restarted server.
+// The presenter's slide: connects `slide-state.js` to the lesson, the server and the browser's storage.
 
 import { isShortcut } from '../figure/keyboard.js';
 import { ASKING } from '../lesson/place.js';
-import { el, patch } from '../ui/dom.js';
+import { isInField } from '../lesson/remote.js';
 import { Connection, randomId } from './connection.js';
-import { progress, rightShare, tally } from './counts.js';
+import { isEqual } from './equal.js';
 import { LESSON, roomStates, withRecords } from './keys.js';
-import { notesOf, pageOf, questionId } from './pages.js';
+import { slideView } from './pages.js';
+import { showCounts } from './slide-counts.js';
+import { holdsRoom, initial, keysOf, noticeOf, update } from './slide-state.js';
 import { store, stored } from './storage.js';
-import { roomWords } from './words.js';
 
-/** @typedef {import('./protocol.js').PresenterSnapshot} Snapshot */
-/** @typedef {import('../lesson/lesson.js').RoomPart} RoomPart */
+/** @typedef {import('../lesson/room-part.js').RoomPart} RoomPart */
 
 /** @implements {RoomPart} */
 export class Slide {
   #lesson;
   #notice;
+  /** @type {Connection<import('./protocol.js').PresenterSnapshot, import('./protocol.js').PresenterAction>} */
   #connection;
-  /** The room as it was last seen. @type {import('./protocol.js').Room | null} */
-  #room = stored('sessionStorage', 'room');
-  #tab = this.#room?.tab ?? randomId();
-  #present = 0;
-  /** Whether the server has this tab's room. */
-  #isOwner = false;
-  #isOutsider = false;
-  /** Whether the server has answered, and accepts the token. */
-  isLive = false;
-  #published = '';
-  /** The number of the last command that was seen; `null` before the first snapshot. @type {number | null} */
-  #command = null;
+  #state = initial(stored('sessionStorage', 'slide'), randomId());
   #commands = Promise.resolve();
 
   /** @param {import('../lesson/lesson.js').Lesson} lesson @param {string} token @param {import('./notice.js').Notice} notice @param {AbortSignal} signal */
   constructor(lesson, token, notice, signal) {
     this.#lesson = lesson;
     this.#notice = notice;
-    const onSnapshot = (/** @type {Snapshot} */ snapshot) => this.#take(snapshot);
-    const onRefusal = (/** @type {string} */ code) => {
-      [this.#isOwner, this.#published, this.#command] = [false, '', null];
-      notice.show(code);
-    };
-    this.#connection = new Connection({ authorization: `Bearer ${token}` }, { onSnapshot, onRefusal }, signal);
+    // The notes view may cover the slide's tab while it turns the pages.
+    const options = { signal, pollsWhileHidden: () => this.isLive };
+    this.#connection = new Connection({ authorization: `Bearer ${token}` }, (event) => this.#dispatch(event), options);
     document.addEventListener('keydown', (event) => this.#key(event), { signal });
     lesson.floor.addEventListener('click', (event) => this.#click(event), { signal });
   }
 
-  get #words() {
-    return roomWords(this.#lesson.engine?.words.lang);
+  /** @param {import('./slide-state.js').Event} event */
+  #dispatch(event) {
+    const { state, actions, commands, render } = update(this.#state, event);
+    if (!isEqual(state.saved, this.#state.saved)) store('sessionStorage', 'slide', state.saved);
+    this.#state = state;
+    for (const action of actions) this.#connection.send(action);
+    for (const command of commands) this.#commands = this.#commands.then(() => this.#obey(command));
+    if (render === 'page') this.#lesson.show();
+    if (render === 'counts') showCounts(this.#lesson, state);
+    const { message, offers } = noticeOf(state);
+    const buttons = offers.map((type) => [type, () => this.#dispatch({ type, id: randomId() })]);
+    this.#notice.show(message, Object.fromEntries(buttons));
   }
 
-  get #keys() {
-    const { keys = [], hidden = [], showsNames = false } = this.#room ?? {};
-    return keys.map(([device, name]) => ({ device, name, isShown: showsNames && !hidden.includes(device) }));
+  /** Whether the server has accepted the token, and no other tab has the room. */
+  get isLive() {
+    return this.#state.role === 'owner';
   }
 
   get moreStates() {
-    return roomStates(this.#keys.filter(({ isShown }) => isShown).map(({ name }) => name));
-  }
-
-  /** @param {import('./protocol.js').PresenterAction} action */
-  async #send(action) {
-    const refusal = await this.#connection.send(action);
-    if (refusal) this.#notice.show(refusal);
-    if (refusal === 'offline') this.#published = '';
-  }
-
-  /** @param {Snapshot} snapshot */
-  #take({ room, present, commands }) {
-    const before = JSON.stringify([this.#keys, this.isLive]);
-    [this.#isOwner, this.#present] = [room?.tab === this.#tab, present];
-    // A tab that has seen another slide's room leaves a restarted server to that slide.
-    this.#isOutsider = room ? !this.#isOwner : this.#isOutsider;
-    this.isLive = !this.#isOutsider;
-    const newRoom = () => this.#send({ type: 'open', id: randomId(), tab: this.#tab });
-    const resume = () => this.#send({ type: 'resume', tab: this.#tab });
-    if (room) this.#keep(this.#isOwner ? room : null);
-    else if (this.#room) this.#send({ type: 'restore', room: this.#room });
-    else if (!this.#isOutsider) newRoom();
-    this.#notice.show(this.isLive ? '' : 'hasRoom', this.isLive ? {} : { resume, newRoom });
-    if (!this.#isOwner) this.#published = '';
-
-    const fresh = commands.filter(({ number }) => this.#isOwner && number > (this.#command ?? Infinity));
-    this.#command = commands.at(-1)?.number ?? 0;
-    for (const { name } of fresh) this.#commands = this.#commands.then(() => this.#obey(name));
-
-    // A new render would restart a replay, so it happens only where the keys or the join slide are.
-    const { shown, step, place } = this.#lesson;
-    const hasTab = step?.room !== undefined && shown?.current && ['', 'room', 'room-solved'].includes(place.page);
-    const isAffected = shown?.records || hasTab || this.#lesson.talk.querySelector('.join-slide');
-    if (isAffected && before !== JSON.stringify([this.#keys, this.isLive])) this.#lesson.show();
-    else this.rendered();
-  }
-
-  /** @param {import('./protocol.js').Room | null} room */
-  #keep(room) {
-    this.#room = room;
-    store('sessionStorage', 'room', room);
+    return roomStates(keysOf(this.#state).flatMap(({ name, isShown }) => (isShown ? [name] : [])));
   }
 
   /** @param {import('./protocol.js').Command} command */
@@ -107,17 +64,13 @@ export class Slide {
     else lesson[command]();
     // The next command starts from the new page, and no phone sees the answer in a new round.
     await lesson.show();
-    if (command === 'reset') this.#send({ type: 'reset', question: pageOf(lesson).question });
-  }
-
-  #toggleNames() {
-    this.#send({ type: 'names', areShown: !this.#room?.showsNames });
+    if (command === 'reset') this.#dispatch({ type: 'reset' });
   }
 
   /** @param {KeyboardEvent} event */
   #key(event) {
-    if (!this.#isOwner || isShortcut(event) || event.composedPath()[0] instanceof HTMLInputElement) return;
-    if (event.key.toLowerCase() === 'n') this.#toggleNames();
+    if (!holdsRoom(this.#state) || isShortcut(event) || isInField(event)) return;
+    if (event.key.toLowerCase() === 'n') this.#dispatch({ type: 'toggleNames' });
     // A reset discards votes, so it takes Shift too.
     if (event.key.toLowerCase() === 'r' && event.shiftKey) this.#obey('reset');
   }
@@ -129,51 +82,17 @@ export class Slide {
     // Any other click advances the slide.
     event.stopPropagation();
     const device = pressed.getAttribute('data-device');
-    if (device) this.#send({ type: 'hide', device });
-    else this.#toggleNames();
+    this.#dispatch(device ? { type: 'hide', device } : { type: 'toggleNames' });
   }
 
   /** @type {RoomPart['adapt']} */
   adapt(shown, engine, render) {
-    return render(this.#lesson.place.lesson === LESSON ? withRecords(shown, this.#keys, engine) : shown);
+    return render(this.#lesson.place.lesson === LESSON ? withRecords(shown, keysOf(this.#state), engine) : shown);
   }
 
   rendered() {
-    if (!this.#room || !this.#lesson.course) return;
-    const action = { page: pageOf(this.#lesson), notes: notesOf(this.#lesson, this.#words) };
-    if (this.#isOwner && this.#published !== JSON.stringify(action)) {
-      this.#published = JSON.stringify(action);
-      this.#send({ type: 'show', tab: this.#tab, ...action });
-    }
-    this.#showCounts(this.#room);
-  }
-
-  /** @param {import('./protocol.js').Room} room */
-  #showCounts(room) {
-    const [{ talk, stage, course, place, engine }, words] = [this.#lesson, this.#words];
-    const showIn = (/** @type {Element} */ holder, /** @type {(Node | string)[]} */ nodes) =>
-      patch(holder.querySelector('.room-count') ?? holder.appendChild(el('div', { class: 'room-count' })), nodes);
-    const [join, prompt] = [talk.querySelector('.join-slide > div'), stage.element.querySelector('.prompt')];
-    if (join) showIn(join, [el('b', {}, words.text('joined', { n: this.#present }))]);
-    else if (prompt && this.#lesson.shown) showIn(prompt, this.#stepCounts(room, this.#lesson.shown));
-    for (const [index, item] of [...talk.querySelectorAll('.end li')].entries()) {
-      const share = rightShare(room.questions[questionId(place.lesson, course?.route[index] ?? 0)]);
-      showIn(item, share === null ? [] : [words.text('rightVotes', { share: engine?.words.share(share) ?? '' })]);
-    }
-  }
-
-  /** @param {import('./protocol.js').Room} room @param {import('../lesson/states.js').Evaluated} shown */
-  #stepCounts(room, { current, intro, attempt, records, choices }) {
-    const [{ place, step }, words, present] = [this.#lesson, this.#words, this.#present];
-    const question = room.questions[questionId(place.lesson, place.step)];
-    if (!question || intro) return [];
-    if (attempt || step?.puzzle) return progress('solved', question.solved.length, present, words);
-    if (!current) return progress('voted', Object.keys(question.votes).length, present, words);
-    const texts = choices.map(({ text }) => text);
-    const votes = current.isAnswer && question.state === 'closed' ? tally(question, texts, words) : [];
-    if (!records || place.lesson !== LESSON) return votes;
-    const names = [el('kbd', {}, 'N'), words.text(room.showsNames ? 'hideNames' : 'showNames')];
-    const toggle = el('button', { type: 'button', class: 'quiet', 'data-do': 'names' }, ...names);
-    return [...votes, ...progress('sentKeys', room.keys.length, present, words), toggle];
+    const { course, talk } = this.#lesson;
+    const isJoining = talk.querySelector('.join-slide') !== null;
+    if (course) this.#dispatch({ type: 'rendered', view: slideView(this.#lesson, isJoining) });
   }
 }

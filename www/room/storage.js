@@ -17,3 +17,10 @@ export function store(area, name, value) {
     // The caller keeps the value in memory.
   }
 }
+
+/** Passes on what another tab stores in local storage. @param {string} name @param {(value: any) => void} listener @param {AbortSignal} signal */
+export function onStored(name, listener, signal) {
+  const take = (/** @type {StorageEvent} */ { key, newValue }) =>
+    key === `copartition:${name}` && newValue && listener(JSON.parse(newValue));
+  addEventListener('storage', take, { signal });
+}

@@ -13,5 +13,6 @@ export const ROOM_STYLE = `
 .lesson .room-count:has(.room-tally) .room-dots { display: none; }
 .lesson .room-tally + p { margin-top: 8px; }
 .lesson .end .room-count { color: var(--cp-ink2); font-size: var(--text-label); }
-.lesson[data-presents] .queues [data-device] { cursor: pointer; }
+.lesson[data-presents] .queues [data-device] { pointer-events: auto; cursor: pointer; }
+.lesson .room-missing { color: var(--cp-ink2); font-size: var(--text-body); }
 `;

@@ -14,6 +14,11 @@ const MESSAGES = {
   showNames: ['Show the names', 'Tampilkan nama'],
   hideNames: ['Hide the names', 'Sembunyikan nama'],
   hideName: ['Hide {name}', 'Sembunyikan {name}'],
+  showName: ['Show {name} again', 'Tampilkan {name} lagi'],
+  needsNames: [
+    { one: '“This room” needs {n} more name.', other: '“This room” needs {n} more names.' },
+    '“Ruangan ini” butuh {n} nama lagi.',
+  ],
   queues: [
     { one: '{n} key from this room, in one partition.', other: '{n} keys from this room, each in one partition.' },
     '{n} key dari ruangan ini, masing-masing di satu partition.',
@@ -31,6 +36,14 @@ const MESSAGES = {
   ],
   vote: ['Choose an answer. The slide counts it.', 'Pilih jawaban. Slide akan menghitungnya.'],
   hasVoted: ['You can change your vote until the answer.', 'Pilihan bisa diubah sampai jawabannya muncul.'],
+  voteWaits: [
+    'Your guess counts once the presenter asks this question.',
+    'Tebakan Anda dihitung saat presenter membuka pertanyaan ini.',
+  ],
+  askAgain: [
+    'The vote is closed. Shift+R asks again.',
+    'Pemungutan suara sudah ditutup. Shift+R mengulang pertanyaan.',
+  ],
   askName: ['Your name or nickname. It is shown on the screen.', 'Nama atau panggilan Anda. Akan tampil di layar.'],
   rejoin: ['Back to the presenter', 'Kembali ke presenter'],
   hasRoom: ['This server has a room already.', 'Server ini sudah punya ruangan.'],
@@ -46,7 +59,7 @@ const MESSAGES = {
   ],
   origin: ['The room refused this page’s address.', 'Ruangan menolak alamat halaman ini.'],
   full: ['The room is full, so you are on your own.', 'Ruangan penuh, jadi Anda lanjut sendiri.'],
-  'too-fast': ['Too many taps at once. Try again.', 'Terlalu cepat. Coba lagi.'],
+  isFull: ['The room is full: no more devices can join.', 'Ruangan penuh: perangkat lain tidak bisa bergabung.'],
   'too-large': ['This is too large for the room.', 'Ini terlalu besar untuk ruangan.'],
   closed: ['The vote has closed.', 'Pemungutan suara sudah ditutup.'],
   invalid: ['The room refused this. Reload the page.', 'Ruangan menolaknya. Muat ulang halaman.'],

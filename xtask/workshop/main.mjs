@@ -51,7 +51,9 @@ async function main() {
   );
 }
 
-main().catch(({ code, message }) => {
-  console.error(`workshop: ${message}${code === 'EADDRINUSE' ? '. Choose another --port.' : ''}`);
+main().catch(({ code, syscall, message }) => {
+  console.error(
+    `workshop: ${message}${syscall === 'listen' && ['EADDRINUSE', 'EACCES'].includes(code) ? '. Choose another --port.' : ''}`,
+  );
   process.exit(1);
 });

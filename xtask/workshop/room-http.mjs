@@ -48,12 +48,16 @@ async function bodyOf(request, limit) {
 
 /** One audience's snapshot, and the polls that wait for the next. */
 class Feed {
-  /** A version of an earlier run of the server never matches. */
-  #run = randomBytes(6).toString('hex');
+  #run;
   #count = 0;
   #json = '';
   /** @type {Set<Response>} */
   #waiting = new Set();
+
+  /** @param {string} run keeps a version of an earlier run of the server from matching */
+  constructor(run) {
+    this.#run = run;
+  }
 
   /** Wakes the polls if the snapshot has changed. @param {object} snapshot */
   update(snapshot) {
@@ -83,7 +87,8 @@ class Feed {
 
 /** Returns the handler of the room's three paths. @param {import('./access.mjs').Access} access */
 export function roomHandler(access) {
-  const [state, attendees, presenters] = [new RoomState(), new Feed(), new Feed()];
+  const run = randomBytes(6).toString('hex');
+  const [state, attendees, presenters] = [new RoomState(run), new Feed(run), new Feed(run)];
   const publish = () => {
     attendees.update(state.forAttendees());
     presenters.update(state.forPresenter(Date.now()));

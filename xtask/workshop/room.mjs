@@ -1,6 +1,6 @@
 // The state of the live room. It knows no HTTP, clock or storage: the caller passes the time, and checks who is the presenter.
 
-import { flawOf } from '../../www/room/name.js';
+import { emptyRoom, flawOf } from '../../www/room/rules.js';
 
 /** @typedef {import('../../www/room/protocol.js').Room} Room */
 /** @typedef {import('../../www/room/protocol.js').Question} Question */
@@ -12,6 +12,8 @@ export const MAX_ACTIONS_PER_SECOND = 10;
 /** A device counts for this many milliseconds after it was seen, since phones sleep. */
 const PRESENCE = 5 * 60_000;
 const KEPT_COMMANDS = 20;
+/** @type {Omit<Question, 'votes' | 'solved'>} */
+const UNASKED = { round: 0, state: 'unasked', options: 0, right: [] };
 
 /** An action that is not carried out. Its message is the code that clients word. */
 export class Refusal extends Error {}
@@ -23,33 +25,55 @@ export class RoomState {
   #devices = new Map();
   /** @type {import('../../www/room/protocol.js').PresenterSnapshot['commands']} */
   #commands = [];
+  #run;
+  #evictions = 0;
+
+  /** @param {string} run identifies this run of the server */
+  constructor(run) {
+    this.#run = run;
+  }
+
+  get #epoch() {
+    return `${this.#run}.${this.#evictions}`;
+  }
 
   /** @returns {Question | undefined} */
   get #question() {
     return this.#room?.questions[this.#room.page?.question ?? ''];
   }
 
+  /** The devices that were seen lately. @param {number} now */
+  #recent(now) {
+    return new Set([...this.#devices].flatMap(([id, { seenAt }]) => (now - seenAt < PRESENCE ? [id] : [])));
+  }
+
   /** Those that were seen lately, or have answered. @param {number} now */
   #present(now) {
     const [{ keys = [] }, { votes = {}, solved = [] }] = [this.#room ?? {}, this.#question ?? {}];
-    const recent = [...this.#devices].filter(([, { seenAt }]) => now - seenAt < PRESENCE);
-    return new Set([...[...recent, ...keys].map(([device]) => device), ...Object.keys(votes), ...solved]);
+    return new Set([...this.#recent(now), ...keys.map(([device]) => device), ...Object.keys(votes), ...solved]);
   }
 
   /** @param {number} now */
   forPresenter(now) {
-    return { room: this.#room, present: this.#present(now).size, commands: this.#commands };
+    return {
+      epoch: this.#epoch,
+      room: this.#room,
+      present: this.#present(now).size,
+      isFull: this.#recent(now).size >= MAX_DEVICES,
+      commands: this.#commands,
+    };
   }
 
   /** It has no votes, no device and no name that the page does not show. */
   forAttendees() {
-    const [room, question] = [this.#room, this.#question];
+    const room = this.#room;
     const shown = room?.showsNames && room.page?.showsKeys ? room.keys : [];
+    const questions = Object.entries(room?.questions ?? {}).map(([id, { round, state }]) => [id, { round, state }]);
     return {
+      epoch: this.#epoch,
       room: room?.id ?? null,
       page: room?.page ?? null,
-      round: question?.round ?? 0,
-      isOpen: question?.state === 'open',
+      questions: Object.fromEntries(questions),
       keys: shown.filter(([device]) => !room?.hidden.includes(device)).map(([, name]) => name),
     };
   }
@@ -57,14 +81,24 @@ export class RoomState {
   /** Notes that a device is there. @param {string} id @param {number} now */
   see(id, now) {
     if (!/^[\da-f]{32}$/.test(id)) throw new Refusal('invalid');
-    if (!this.#devices.has(id)) {
-      const present = this.#present(now);
-      if (present.size >= MAX_DEVICES && !present.has(id)) throw new Refusal('full');
-      for (const other of this.#devices.keys()) if (!present.has(other)) this.#devices.delete(other);
-    }
-    const device = { seenAt: now, actions: (this.#devices.get(id)?.actions ?? []).filter((at) => now - at < 1000) };
+    const known = this.#devices.get(id);
+    if (!known || now - known.seenAt >= PRESENCE) this.#makeRoom(now);
+    const device = { seenAt: now, actions: (known?.actions ?? []).filter((at) => now - at < 1000) };
     this.#devices.set(id, device);
     return device;
+  }
+
+  /** In a full room, devices that are no longer seen lose their names and open answers. They send them again if they return. @param {number} now */
+  #makeRoom(now) {
+    const [recent, room, question] = [this.#recent(now), this.#room, this.#question];
+    if (recent.size >= MAX_DEVICES) throw new Refusal('full');
+    for (const id of this.#devices.keys()) if (!recent.has(id)) this.#devices.delete(id);
+    if (!room || this.#present(now).size < MAX_DEVICES) return;
+    this.#evictions += 1;
+    room.keys = room.keys.filter(([id]) => recent.has(id));
+    if (question) question.solved = question.solved.filter((id) => recent.has(id));
+    if (question?.state === 'open')
+      question.votes = Object.fromEntries(Object.entries(question.votes).filter(([id]) => recent.has(id)));
   }
 
   /** Repeating an action changes nothing. @param {string} device @param {AttendeeAction} action @param {number} now */
@@ -81,37 +115,25 @@ export class RoomState {
       if (!question.solved.includes(device)) question.solved.push(device);
       return;
     }
-    const options = question === this.#question && question.state === 'open' ? room.notes?.choices.length : 0;
-    if (!options || action.round !== question.round) throw new Refusal('closed');
-    if (!Number.isInteger(action.option) || action.option < 1 || action.option > options) throw new Refusal('invalid');
-    question.votes[device] = action.option;
+    const { round, option } = action;
+    if (question.state !== 'open' || round !== question.round) throw new Refusal('closed');
+    if (!Number.isInteger(option) || option < 1 || option > question.options) throw new Refusal('invalid');
+    question.votes[device] = option;
   }
 
   /** @param {PresenterAction} action @param {number} now */
   present(action, now) {
     const room = this.#room;
     if (action.type === 'open') {
-      const { id, tab } = action;
-      this.#room = {
-        id,
-        tab,
-        page: null,
-        notes: null,
-        questions: {},
-        keys: [],
-        hidden: [],
-        showsNames: false,
-        startedAt: null,
-      };
+      this.#room = emptyRoom(action.id, action.tab);
       // The phones that are still there ask again at once.
       this.#devices.clear();
     } else if (action.type === 'restore') this.#room ??= action.room;
     else if (!room) throw new Refusal('offline');
     else if (action.type === 'resume') room.tab = action.tab;
-    else if (action.type === 'show') show(room, action, now);
-    else if (action.type === 'reset') reset(room, action.question);
+    else if (action.type === 'show' || action.type === 'reset') show(room, action, now);
     else if (action.type === 'names') room.showsNames = Boolean(action.areShown);
-    else if (action.type === 'hide') room.hidden = [...new Set([...room.hidden, String(action.device)])];
+    else if (action.type === 'hide') hide(room, String(action.device), action.isHidden);
     else if (action.type === 'command' && ['next', 'back', 'reset'].includes(action.name)) {
       const number = (this.#commands.at(-1)?.number ?? 0) + 1;
       this.#commands = [...this.#commands, { number, name: action.name }].slice(-KEPT_COMMANDS);
@@ -126,21 +148,23 @@ function setKey(room, device, name) {
   room.keys = [...room.keys.filter(([other]) => other !== device), [device, name]];
 }
 
-/** A question opens when it is first asked, and closes for good with its answer. @param {Room} room @param {Extract<PresenterAction, {type: 'show'}>} action @param {number} now */
-function show(room, { tab, page, notes }, now) {
+/** @param {Room} room @param {string} device @param {boolean} isHidden */
+function hide(room, device, isHidden) {
+  room.hidden = [...room.hidden.filter((other) => other !== device), ...(isHidden ? [device] : [])];
+}
+
+/**
+ * A question opens when it is first asked, and closes with its answer. Only a reset opens it again.
+ * @param {Room} room @param {Extract<PresenterAction, {page: unknown}>} action @param {number} now
+ */
+function show(room, { type, tab, page, notes }, now) {
   if (tab !== room.tab) return;
   Object.assign(room, { page, notes });
   if (page.place.page !== 'start') room.startedAt ??= now;
   if (page.question === '') return;
-  const question = (room.questions[page.question] ??= { round: 0, state: 'unasked', right: [], votes: {}, solved: [] });
-  question.right = notes.right;
+  const question = (room.questions[page.question] ??= { ...UNASKED, votes: {}, solved: [] });
+  Object.assign(question, { options: notes.choices.length, right: notes.right });
+  if (type === 'reset') Object.assign(question, { round: question.round + 1, state: 'unasked', votes: {} });
   if (question.state === 'unasked' && page.options > 0) question.state = 'open';
   if (question.state === 'open' && page.isRevealed) question.state = 'closed';
-}
-
-/** @param {Room} room @param {string} id */
-function reset({ questions, page }, id) {
-  const [question, isAsked] = [questions[id], page?.question === id && page.options > 0];
-  if (question)
-    questions[id] = { ...question, round: question.round + 1, state: isAsked ? 'open' : 'unasked', votes: {} };
 }

@@ -8,10 +8,9 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 
-import sirv from 'sirv';
-
 import { written } from '../../www/lesson/course.js';
 import { Access, tokenIn } from './access.mjs';
+import { fail, fileHandler } from './files.mjs';
 import { roomHandler } from './room-http.mjs';
 
 /** `name` is its name in a link, and `text` the content of its file. @typedef {{name: string, text?: string}} Lesson */
@@ -63,8 +62,9 @@ export async function serve({ site, folder, lesson, host, port }) {
   const server = createServer().listen(port, host);
   await once(server, 'listening');
   const copy = join(folder, String(/** @type {import('node:net').AddressInfo} */ (server.address()).port));
-  const ready = prepare(site, copy, lesson).then(() => sirv(copy, { gzip: true, etag: true, maxAge: 0 }));
-  server.on('request', async (request, response) => {
+  const ready = prepare(site, copy, lesson).then(() => fileHandler(copy));
+  /** @param {import('./files.mjs').Request} request @param {import('./files.mjs').Response} response */
+  async function route(request, response) {
     const [path] = (request.url ?? '').split('?');
     if (/^\/join\/?$/i.test(path)) response.writeHead(302, { location: `/#v1:lesson=${lesson.name}&view=room` }).end();
     else if (/^\/notes\/?$/i.test(path)) response.writeHead(302, { location: '/room/notes.html' }).end();
@@ -73,7 +73,10 @@ export async function serve({ site, folder, lesson, host, port }) {
     else if (/^\/[\w-]+$/.test(path) && existsSync(join(site, path, 'index.html')))
       response.writeHead(302, { location: `${path}/` }).end();
     else (await ready)(request, response);
-  });
+  }
+  server.on('request', (request, response) => route(request, response).catch(() => fail(response)));
+  // Such as a connection that could not be accepted.
+  server.on('error', ({ message }) => console.error(`workshop: ${message}`));
   await ready;
   return Object.assign(server, { access });
 }
