@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 
-import { Access } from '../xtask/workshop/access.mjs';
-import { roomHandler } from '../xtask/workshop/room-http.mjs';
+import { Access } from '../workshop/access.mjs';
+import { roomHandler } from '../workshop/room-http.mjs';
 
 export const deviceId = (number) => number.toString(16).padStart(32, '0');
 
@@ -47,8 +47,8 @@ export const showing = (step, isRevealed = false) => ({
 
 /** A room that shows its first question. It closes with the test. */
 export async function openRoom(context) {
-  const access = new Access('token');
-  const server = createServer(roomHandler(access)).listen(0, '127.0.0.1');
+  const access = new Access({ token: 'token', notes: 'notes', key: 'key' });
+  const server = createServer(roomHandler(access, null)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   context.after(() => server.close().closeAllConnections());
   const origin = `http://127.0.0.1:${server.address().port}`;

@@ -5,7 +5,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
-import { readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { serveSite } from '../room-site.mjs';
 import { client, deviceId, showing } from '../room.mjs';
 import { median } from './timing.mjs';
 
@@ -37,13 +37,13 @@ export async function room() {
   }
   server.send('memory');
   const [bytes] = await once(server, 'message');
-  server.kill();
+  server.disconnect();
   return { median: median(times), longest: Math.max(...times), bytes };
 }
 
 if (process.argv[2] === '--serve') {
-  const options = { site: 'dist/site', folder: 'target/bench-room', host: '127.0.0.1', port: 0 };
-  const server = await serve({ ...options, lesson: await readLesson('partitions') });
+  const server = await serveSite('dist/site');
   process.on('message', () => process.send(process.resourceUsage().maxRSS * 1024));
+  process.on('disconnect', () => process.exit());
   process.send({ origin: `http://127.0.0.1:${server.address().port}`, token: server.access.token });
 } else if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(await room());

@@ -30,7 +30,7 @@ test('an own lesson takes an early guess, and runs to its end without the server
   await next(other, 6);
   await each([slide, other], (page) => expect(page.locator('.end li')).toHaveCount(2));
 
-  await room.start(info.outputPath('talk.json'), room.port);
+  await room.start(info.outputPath('talk.json'));
   await expect(early.locator('.end li')).toHaveCount(2);
   await each([slide, early, other], (page) => expect(page.locator('.room-notice')).toBeEmpty());
 });

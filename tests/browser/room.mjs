@@ -1,7 +1,7 @@
 // A live room on loopback. Chromium maps a name to it, so that the page is on plain HTTP.
 
 import config from '../../playwright.config.mjs';
-import { readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { serveSite } from '../room-site.mjs';
 import { test as base, expect, sideways } from './support.mjs';
 
 const { launchOptions } = config.use;
@@ -15,28 +15,29 @@ export const test = base.extend({
     },
     { scope: 'worker' },
   ],
-  room: async ({ browser }, use, info) => {
+  room: async ({ browser }, use) => {
     const [contexts, errors] = [[], []];
     const room = {
-      async start(lesson = 'partitions', port = 0) {
-        const options = { site: process.env.SITE ?? 'www', folder: info.outputPath('site'), host: '127.0.0.1', port };
-        room.server = await serve({ ...options, lesson: await readLesson(lesson) });
-        room.port = room.server.address().port;
+      /** A second start is a restart. */
+      async start(lesson) {
+        const { port, access } = room.server ?? {};
+        room.server = await serveSite(process.env.SITE ?? 'www', { lesson, port, secrets: access?.secrets });
       },
       stop: () => new Promise((resolve) => room.server.close(resolve).closeAllConnections()),
       /** A browser of its own. A stopped server makes requests fail, so only exceptions count as errors. */
-      async device(path, viewport = { width: 390, height: 664 }) {
-        const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
+      async open(address, viewport = { width: 390, height: 664 }) {
+        const context = await browser.newContext({ viewport, reducedMotion: 'reduce', ignoreHTTPSErrors: true });
         contexts.push(context.on('weberror', (error) => errors.push(error.error().stack)));
         const page = await context.newPage();
-        await page.goto(`http://laptop.test:${room.port}${path}`);
+        await page.goto(address);
         return page;
       },
+      device: (path, viewport) => room.open(`http://laptop.test:${room.server.port}${path}`, viewport),
       slide: (link = SHORT) =>
         room.device(`/?presenter=${room.server.access.token}#${link}`, { width: 1280, height: 720 }),
     };
     await use(room);
-    await Promise.all([...contexts.map((context) => context.close()), room.stop()]);
+    await Promise.all([...contexts.map((context) => context.close()), room.server && room.stop()]);
     expect(errors).toEqual([]);
   },
 });

@@ -49,7 +49,7 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   await expect(count(slide)).toHaveText('3 of 5 have voted');
   await room.stop();
   await expect(awake[3].locator('.room-notice')).toContainText('No connection to the room');
-  await room.start('partitions', room.port);
+  await room.start();
   await each([slide, awake[0]], (page) => page.reload());
   await expect(awake[0].locator('[data-guess="1"]')).toHaveAttribute('aria-pressed', 'true');
   await vote(awake[3], 2);

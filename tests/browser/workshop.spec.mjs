@@ -6,21 +6,18 @@ import { get } from 'node:http';
 import jsQR from 'jsqr';
 
 import config from '../../playwright.config.mjs';
-import { hostsOf } from '../../xtask/workshop/hosts.mjs';
-import { readLesson, serve } from '../../xtask/workshop/server.mjs';
+import { hostsOf } from '../../workshop/hosts.mjs';
+import { readLesson } from '../../workshop/lesson.mjs';
+import { CATALOG, serveSite } from '../room-site.mjs';
 import { axe, expect, settled, test as base } from './support.mjs';
 
 const SITE = process.env.SITE ?? 'www';
 const read = (name) => JSON.parse(readFileSync(`www/lesson/${name}.json`, 'utf8'));
 
 const test = base.extend({
-  workshop: async ({ problems: _problems }, use, info) => {
+  workshop: async ({ problems: _problems }, use) => {
     let server;
-    await use(async (given) => {
-      const lesson = await readLesson(given);
-      server = await serve({ site: SITE, folder: info.outputPath('site'), lesson, host: '127.0.0.1', port: 0 });
-      return server.address().port;
-    });
+    await use(async (lesson) => (server = await serveSite(SITE, { lesson })));
     server?.close().closeAllConnections();
   },
 });
@@ -56,7 +53,7 @@ for (const lang of ['en', 'id'])
     { tag: lang === 'en' ? [] : '@full' },
     async ({ page, workshop }) => {
       test.setTimeout(400_000);
-      const origin = `http://laptop.test:${await workshop('partitions')}`;
+      const origin = `http://laptop.test:${(await workshop('partitions')).port}`;
       await page.addInitScript((lang) => Object.defineProperty(navigator, 'languages', { value: [lang] }), lang);
       await page.goto(`${origin}/?from=slides#v1:lesson=partitions&view=present`);
       expect((await page.locator('.code').boundingBox()).height).toBeGreaterThan(page.viewportSize().height / 2);
@@ -111,7 +108,7 @@ for (const [minutes, steps] of Object.entries({ ...read('lessons').schedules.par
     { tag: minutes === '20' ? [] : '@full' },
     async ({ page, context, workshop }) => {
       test.setTimeout(400_000);
-      await page.goto(`http://laptop.test:${await workshop('partitions')}/#v1:lesson=partitions`);
+      await page.goto(`http://laptop.test:${(await workshop('partitions')).port}/#v1:lesson=partitions`);
       await page.locator('[data-do="choose"]').selectOption({ label: `Partitions, ${minutes} minutes` });
       await settled(page);
       await page.getByRole('button', { name: 'Present' }).click();
@@ -155,7 +152,7 @@ test('thirty phones get a lesson file and the engine at once, and nothing outsid
   mkdirSync(info.outputPath('site'));
   const lesson = JSON.stringify({ steps: [{ link: 'v1:', question: 'Ours?', lead: 'long '.repeat(90) }] });
   writeFileSync(file, lesson);
-  const port = await workshop(file);
+  const { port, folder } = await workshop(file);
   const request = (path) =>
     new Promise((resolve, reject) => {
       const onResponse = async (response) =>
@@ -166,14 +163,14 @@ test('thirty phones get a lesson file and the engine at once, and nothing outsid
         ]);
       get({ host: '127.0.0.1', port, path, headers: { 'accept-encoding': 'gzip' } }, onResponse).on('error', reject);
     });
-  const engine = [200, 'gzip', readFileSync(info.outputPath(`site/${port}/pkg/copartition_bg.wasm.gz`)).length];
+  const engine = [200, 'gzip', readFileSync(`${folder}/pkg/copartition_bg.wasm.gz`).length];
   expect(await Promise.all(Array.from({ length: 30 }, () => request('/pkg/copartition_bg.wasm')))).toEqual(
     Array(30).fill(engine),
   );
   for (const path of ['/../talk.json', '/%2e%2e/talk.json', '/pkg/..%2f..%2ftalk.json', '/..\\talk.json', '/%'])
     expect((await request(path))[0], path).toBe(404);
   expect(existsSync(`${SITE}/workshop.json`)).toBe(false);
-  await expect(readLesson('package.json')).rejects.toThrow('not a valid lesson');
+  await expect(readLesson('package.json', CATALOG)).rejects.toThrow('not a valid lesson');
 
   const origin = `http://laptop.test:${port}`;
   await page.goto(`${origin}/essay`);
@@ -195,7 +192,7 @@ test('on loopback the join slide says what to do, and a jump shows the introduct
   page,
 }) => {
   await page.goto('/#v1:lesson=partitions&view=present');
-  await expect(page.locator('.join-slide')).toContainText('run cargo xtask workshop');
+  await expect(page.locator('.join-slide')).toContainText('run copartition-workshop');
   await page.keyboard.press('PageDown');
   await expect(page.locator('.intro h2')).toHaveText('Your app sends stock prices');
   const steps = page.getByRole('combobox', { name: 'Go to a step' });

@@ -1,7 +1,7 @@
 // A loose alarm for what readers download: budgets that are tight would bend the code.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
@@ -45,4 +45,10 @@ test("the reader, which loads on demand, is at most 640 KB by gzip", (t) => {
   const { length } = gzipSync(readFileSync(new URL("site/pkg/reader_bg.wasm", dist)), { level: 9 });
   t.diagnostic(`${length} bytes`);
   assert.ok(length <= 640_000, `${length} bytes`);
+});
+
+test("the npm package, with the room, is under 8 MB", (t) => {
+  const { length } = readFileSync(new URL(readdirSync(dist).find((name) => name.endsWith(".tgz")), dist));
+  t.diagnostic(`${length} bytes`);
+  assert.ok(length < 8_000_000, `${length} bytes`);
 });

@@ -1,20 +1,20 @@
-// No request ends the workshop's server. It runs in this process, so an uncaught error fails the test.
+// No request ends the workshop's server, and none passes its join key. It runs in this process, so an uncaught error fails the test.
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { serve } from '../../xtask/workshop/server.mjs';
-import { deviceId } from '../room.mjs';
+import { serveSite } from '../room-site.mjs';
+import { client, deviceId } from '../room.mjs';
 import { seeded } from '../seeded.mjs';
 
 const SLIDE = '<meta name="copartition-address" content=""><h1>The slide</h1>';
 
-async function start(context) {
+async function start(context, address) {
   const folder = await mkdtemp(join(tmpdir(), 'copartition-'));
   const site = join(folder, 'site');
   await mkdir(join(site, 'help'), { recursive: true });
@@ -25,13 +25,13 @@ async function start(context) {
     'picture.png': Buffer.alloc(300_000),
   };
   for (const [name, content] of Object.entries(files)) await writeFile(join(site, name), content);
-  const server = await serve({ site, folder, lesson: { name: 'partitions' }, host: '127.0.0.1', port: 0 });
+  const server = await serveSite(site, { address });
   context.after(() => {
     server.close().closeAllConnections();
     return rm(folder, { recursive: true });
   });
-  const { port } = server.address();
-  return { folder, port, get: (path, headers) => fetch(`http://127.0.0.1:${port}${path}`, { headers }) };
+  const get = (path, headers) => fetch(`http://127.0.0.1:${server.port}${path}`, { headers, redirect: 'manual' });
+  return Object.assign(server, { get });
 }
 
 const METHODS = ['GET', 'GET', 'GET', 'POST', 'POST', 'HEAD', 'PUT', 'OPTIONS', 'CONNECT', 'get'];
@@ -91,7 +91,37 @@ test('any range gets the whole file', async (context) => {
 
 test('a file that can no longer be read gets a 500', async (context) => {
   const { folder, get } = await start(context);
-  const files = await readdir(folder, { recursive: true });
-  for (const file of files.filter((name) => name.endsWith('.png'))) await rm(join(folder, file));
+  await rm(join(folder, 'picture.png'));
   assert.deepEqual([(await get('/picture.png')).status, (await get('/')).status], [500, 200]);
+});
+
+test('on the internet, the join key or the token sets a cookie, which grants no more than joining', async (context) => {
+  const { get, port, access } = await start(context, new URL('https://room.test'));
+  const { key, token, notes } = access.secrets;
+  for (const path of [
+    '/',
+    '/join',
+    '/missing',
+    '/room/state',
+    '/join?key=',
+    `/join?key=${key}0`,
+    `/?presenter=${key}`,
+  ]) {
+    const response = await get(path, { authorization: `Bearer ${notes}`, cookie: '__Host-copartition=' });
+    assert.deepEqual([response.status, response.headers.has('set-cookie')], [403, false], path);
+  }
+  assert.match(await (await get('/', { 'accept-language': 'id-ID,id' })).text(), /^Ruangan ini/);
+  const links = [`/join?key=${key}`, `/notes?key=${key}`, `/?presenter=${token}`];
+  const cookies = await Promise.all(links.map(async (path) => (await get(path)).headers.get('set-cookie')));
+  for (const one of cookies) assert.match(one, /^__Host-copartition=[\da-f]{20};.*HttpOnly; Secure; SameSite=Lax$/);
+
+  const cookie = `other=1; ${cookies[2].split(';')[0]}`;
+  assert.equal((await get('/', { cookie })).headers.get('cache-control'), 'private, no-cache');
+  const phone = { cookie, 'x-device': deviceId(1) };
+  assert.doesNotMatch(await (await get('/room/state', phone)).text(), new RegExp(`${key}|${token}`));
+  const refusal = async (headers) => (await client(`http://127.0.0.1:${port}`, headers).post({ type: 'open' })).refused;
+  assert.deepEqual(
+    [await refusal(phone), await refusal({ ...phone, origin: 'https://room.test' })],
+    ['origin', 'forbidden'],
+  );
 });

@@ -7,7 +7,7 @@ import { selected, stepBeside } from '../../www/lesson/selection.js';
 import * as attendee from '../../www/room/attendee-state.js';
 import { attendeeView, slideView } from '../../www/room/pages.js';
 import * as slide from '../../www/room/slide-state.js';
-import { Refusal, RoomState } from '../../xtask/workshop/room.mjs';
+import { Refusal, RoomState } from '../../workshop/room.mjs';
 import { deviceId } from '../room.mjs';
 import { english } from './lesson-support.mjs';
 

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { flawOf } from '../../www/room/rules.js';
-import { Refusal, RoomState } from '../../xtask/workshop/room.mjs';
+import { Refusal, RoomState } from '../../workshop/room.mjs';
 import { client, deviceId, openRoom, showing } from '../room.mjs';
 
 const vote = (option, round = 0) => ({ type: 'vote', room: 'room', question: 'partitions:1', round, option });

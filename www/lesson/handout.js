@@ -1,7 +1,7 @@
 // What a lesson gives to those in the room and after it: a code for their phones, a sheet, and the code that puts it into an article.
 
 import { capabilitiesOf } from '../base/capabilities.js';
-import { siteOf } from '../share/address.js';
+import { isRoom, siteOf } from '../share/address.js';
 import { el } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { articleCode } from './article.js';
@@ -53,16 +53,19 @@ export class Handout {
   joinSlide({ words, course, place: { step, steps, page } }, scenario) {
     const hasBegun = page !== 'start' && step <= course.steps.length;
     const slide = { words, step: hasBegun ? positionOf(course, step) : 0, title: course.title || words.text('lesson.choose') };
-    if (!this.#address) return joinSlide({ ...slide, text: this.#lesson.roomPart?.isLive ? 'lesson.join.loopback' : 'lesson.join.local' });
+    const { roomPart } = this.#lesson;
     // A phone that joins a live room opens whatever the slide shows.
-    const join = this.#lesson.roomPart?.isLive && new URL('join', this.#address).href;
+    const join = roomPart?.isLive && (roomPart.joinAddress ?? (this.#address && new URL('join', this.#address).href));
     if (join) return joinSlide({ ...slide, step: 0, text: 'lesson.join.live', address: join, code: codeOf(this.#session.engine, join, words.text('lesson.join.code')) ?? undefined });
+    if (metaContent('room') === 'keyed') return joinSlide({ ...slide, text: 'lesson.join.keyed' });
+    if (!this.#address) return joinSlide({ ...slide, text: roomPart?.isLive ? 'lesson.join.loopback' : 'lesson.join.local' });
+    const version = `${course.name}${steps && `&lesson.steps=${steps}`}`;
     // The site names the lesson to which its /join redirects.
-    const short = metaContent('join') === course.name && !steps && new URL('join', this.#address).href;
+    const short = metaContent('join') === version && new URL('join', this.#address).href;
     const code = hasBegun ? this.code(step, true, scenario) : codeOf(this.#session.engine, short || this.#addressOf({ ...START, inRoom: true }), words.text('lesson.join.code'));
     if (!code) return joinSlide({ ...slide, text: 'lesson.join.long' });
     if (course.name === OWN) return joinSlide({ ...slide, code, text: 'lesson.join.scan' });
-    return joinSlide({ ...slide, code, text: 'lesson.join.open', address: short || `${this.#address}#v1:lesson=${course.name}${steps && `&lesson.steps=${steps}`}&view=room` });
+    return joinSlide({ ...slide, code, text: 'lesson.join.open', address: short || `${this.#address}#v1:lesson=${version}&view=room` });
   }
 
   /** Puts the lesson on paper. */
@@ -100,6 +103,6 @@ export class Handout {
     const step = course.steps[course.route[0] - 1];
     const { lead, question, answer } = evaluateStep(step, 'v1:', engine);
     const solution = step.puzzle ? Object.values(step.puzzle.why)[0] : plain(answer.headline);
-    return articleCode(course, engine.words, { site: siteOf(this.#host.full), steps: this.#lesson.place.steps, question: `${lead} ${question}`.trim(), answer: solution });
+    return articleCode(course, engine.words, { site: isRoom() ? null : siteOf(this.#host.full), steps: this.#lesson.place.steps, question: `${lead} ${question}`.trim(), answer: solution });
   }
 }

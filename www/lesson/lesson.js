@@ -476,6 +476,7 @@ export class Lesson {
       close: () => this.close(),
       print: () => print(),
       article: () => copyInto(/** @type {HTMLElement} */ (pressed), /** @type {Words} */ (this.#session.words), () => this.#handout.article()),
+      copy: () => copyInto(/** @type {HTMLElement} */ (pressed), /** @type {Words} */ (this.#session.words), () => pressed?.dataset.link ?? ''),
       puzzles: () => this.go({ ...(this.#place.lesson !== PUZZLES && { lesson: PUZZLES }), own: '', steps: '', step: 1, ...ASKING }),
       hint: () => this.#attempts.hint(),
       join: () => this.toggleJoin(),

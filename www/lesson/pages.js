@@ -10,6 +10,9 @@ import { explanation, marked } from './prose.js';
 
 /** `isSolved` is null unless the step is a puzzle. @typedef {import('./states.js').Evaluated & {number: number, isSolved: boolean | null, hasSolvedTask: boolean}} Outcome */
 
+/** A longer address is one to copy or scan, so it is set smaller. */
+const SHORT_ADDRESS = 60;
+
 /** The student's choice; none if the question was skipped. @param {Outcome} step */
 const choiceOf = ({ guess, choices }) => (guess ? choices[guess - 1] : undefined);
 
@@ -81,7 +84,8 @@ export function joinSlide({ words, title, step, text, code, address = '' }) {
   const texts = [
     el('h2', { tabindex: -1 }, title),
     el('p', {}, ...marked(words.text(text))),
-    el('code', { class: 'address' }, shortAddress(address)),
+    el('code', { class: 'address', 'data-long': address.length > SHORT_ADDRESS }, shortAddress(address)),
+    address ? button('copy', { class: 'plain', 'data-link': address }, words.text('lesson.join.copy')) : '',
     step > 0 && address ? el('p', {}, ...marked(words.text('lesson.join.step', { n: step }))) : '',
     el('small', {}, words.text('lesson.join.again')),
   ];

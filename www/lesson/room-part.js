@@ -6,6 +6,7 @@
  * @typedef {object} RoomPart
  * @property {boolean} isLive
  * @property {import('./states.js').MoreStates} moreStates
+ * @property {string | null} [joinAddress] the link to a room on the internet, which only its slide knows
  * @property {number | null} [vote] the attendee's guess on the open page, if the room has taken one
  * @property {(shown: Evaluated, engine: import('./states.js').Engine, render: (shown: Evaluated) => Parts) => Parts} adapt renders a question's page with what the room adds
  * @property {() => void} rendered

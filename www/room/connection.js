@@ -12,13 +12,13 @@ export const randomId = () =>
 const pause = () => new Promise((resolve) => setTimeout(resolve, RETRY));
 
 /**
- * Resolves to the answer. It has `refused` with the server's code, or `offline`.
+ * Resolves to the answer. It has `refused` with the server's code, `no-key` or `offline`.
  * @param {string} path @param {RequestInit} options @param {number} timeout @param {AbortController} [request]
  */
 function ask(path, options, timeout, request = new AbortController()) {
   const timer = setTimeout(() => request.abort(), timeout);
   return fetch(`/room/${path}`, { ...options, signal: request.signal })
-    .then((response) => response.json())
+    .then((response) => response.json().catch(() => ({ refused: response.status === 403 ? 'no-key' : 'offline' })))
     .catch(() => ({ refused: 'offline' }))
     .finally(() => clearTimeout(timer));
 }

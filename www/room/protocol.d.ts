@@ -1,4 +1,4 @@
-// What the server of `cargo xtask workshop` and its clients send each other.
+// What the workshop's server and its clients send each other.
 
 /** The presenter's page, without the presenter's guess and task values. */
 export interface Page {
@@ -71,6 +71,8 @@ export interface PresenterSnapshot extends Snapshot {
   /** The number of devices in the room. */
   present: number;
   isFull: boolean;
+  /** The link to a room on the internet, with its join key. */
+  joinAddress: string | null;
   /** The notes view's latest presses, for the slide. */
   commands: { number: number; name: Command }[];
 }

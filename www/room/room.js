@@ -1,4 +1,4 @@
-// Connects a lesson to the live room. Only a page that `cargo xtask workshop` serves loads this.
+// Connects a lesson to the live room. Only a page that the workshop's server serves loads this.
 
 import { adopt } from '../ui/dom.js';
 import { Attendee } from './attendee.js';

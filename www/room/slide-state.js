@@ -16,6 +16,7 @@ import { emptyRoom } from './rules.js';
  * @property {Snapshot | null} snapshot `null` without a connection
  * @property {'new' | 'owner' | 'outsider'} role an outsider has seen another tab's room, and leaves a restarted server to that tab
  * @property {number} present the number of devices, as last seen
+ * @property {string | null} joinAddress as last seen
  * @property {Action[]} sent what the server is about to get
  * @property {string} refusal the code of the latest one
  */
@@ -39,6 +40,7 @@ export const initial = (saved, id) => ({
   snapshot: null,
   role: 'new',
   present: 0,
+  joinAddress: null,
   sent: [],
   refusal: '',
 });
@@ -48,7 +50,7 @@ export function update(state, event) {
   const next = transition(state, event);
   const wanted = wantedActions(next);
   const changes = (/** @type {(state: State) => unknown} */ part) => !isEqual(part(state), part(next));
-  const isPageOutdated = next.view?.dependsOnRoom && changes((one) => [keysOf(one), one.role]);
+  const isPageOutdated = next.view?.dependsOnRoom && changes((one) => [keysOf(one), one.role, one.joinAddress]);
   const areCountsOutdated = event.type === 'rendered' || changes((one) => [one.saved, one.present, one.role]);
   return {
     state: { ...next, sent: wanted },
@@ -99,9 +101,9 @@ function transition(state, event) {
 
 /** @param {State} state @param {Snapshot} snapshot @returns {State} */
 function withSnapshot(state, snapshot) {
-  const [{ room, epoch, present }, { room: own, hiding }] = [snapshot, state.saved];
+  const [{ room, epoch, present, joinAddress }, { room: own, hiding }] = [snapshot, state.saved];
   const isSameRoom = state.snapshot?.epoch === epoch && state.snapshot.room?.id === room?.id;
-  const next = { ...state, snapshot, present, refusal: '', sent: isSameRoom ? state.sent : [] };
+  const next = { ...state, snapshot, present, joinAddress, refusal: '', sent: isSameRoom ? state.sent : [] };
   if (!room) return { ...next, role: state.role === 'outsider' ? 'outsider' : 'owner' };
   if (room.tab !== own.tab)
     return { ...next, role: 'outsider', saved: { room: emptyRoom(own.tab, own.tab), hiding: [] } };

@@ -52,6 +52,10 @@ export class Slide {
     return this.#state.role === 'owner';
   }
 
+  get joinAddress() {
+    return this.#state.joinAddress;
+  }
+
   get moreStates() {
     return roomStates(keysOf(this.#state).flatMap(({ name, isShown }) => (isShown ? [name] : [])));
   }

@@ -57,6 +57,10 @@ const MESSAGES = {
     'This address is not the presenter’s. Open the one in the terminal.',
     'Ini bukan alamat presenter. Buka alamat yang ada di terminal.',
   ],
+  'no-key': [
+    'This room opens only from its link. Open that again, or ask for the new one.',
+    'Ruangan ini hanya bisa dibuka lewat link-nya. Buka lagi link itu, atau minta yang baru.',
+  ],
   origin: ['The room refused this page’s address.', 'Ruangan menolak alamat halaman ini.'],
   full: ['The room is full, so you are on your own.', 'Ruangan penuh, jadi Anda lanjut sendiri.'],
   isFull: ['The room is full: no more devices can join.', 'Ruangan penuh: perangkat lain tidak bisa bergabung.'],
@@ -90,8 +94,8 @@ const MESSAGES = {
   'notes.reset': ['Reset the question', 'Ulangi pertanyaan'],
   'wrong-code': ['That is not the code.', 'Kodenya salah.'],
   'void-code': [
-    'The code is used up. Restart the server for a new one; the room stays.',
-    'Kode sudah tidak berlaku. Jalankan ulang server untuk kode baru; ruangan tetap ada.',
+    'The code is used up. Press Enter in the terminal for a new one.',
+    'Kode sudah tidak berlaku. Tekan Enter di terminal untuk kode baru.',
   ],
 };
 

@@ -27,8 +27,11 @@ export const isLocal = (site) => site !== null && /^(localhost|.+\.localhost|127
 /** Private and link-local addresses, and names that only a local network resolves. */
 const PRIVATE_HOST = /^((0|10|127|169\.254|192\.168|172\.(1[6-9]|2\d|3[01])|100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7]))(\.\d+)+|\[(f[cd]|fe[89ab]).*|[^.[]+|.+\.(local|lan|internal|home\.arpa))$/;
 
+/** Whether the workshop's server serves this page. Its address lasts only as long as the class. */
+export const isRoom = () => Boolean(globalThis.document?.querySelector('meta[name="copartition-room"]'));
+
 /** Whether the readers of an article can reach an address. @param {string | null} site */
-export const isPublic = (site) => site !== null && !isLocal(site) && !PRIVATE_HOST.test(new URL(site).hostname);
+export const isPublic = (site) => site !== null && !isRoom() && !isLocal(site) && !PRIVATE_HOST.test(new URL(site).hostname);
 
 /** A site as people write it. @param {string} site */
 export const shortAddress = (site) => site.replace(/^https?:\/\//, '').replace(/\/$/, '');

@@ -11,7 +11,7 @@ import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
 import { hasMarks } from './sheet.js';
 import { disclosure, settingsLink } from './disclosure.js';
-import { fileName, maySave, save } from './files.js';
+import { fileName, maySave, offlineFile, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
 import { storyOf } from './storyboard.js';
 import { inLine } from './strip.js';
@@ -331,12 +331,6 @@ export class ShareBox {
     this.working.end();
     return signal.aborted ? null : made;
   }
-}
-
-/** Where the page lies as one file, if it came with one. */
-function offlineFile() {
-  const name = /** @type {HTMLMetaElement | null} */ (document.querySelector('meta[name="copartition-file"]'))?.content;
-  return name ? new URL(name, document.baseURI).href : null;
 }
 
 /** What can be chosen of several, by its title. @param {HTMLSelectElement} select @param {{id: string, title: string}[]} all @param {string} label */

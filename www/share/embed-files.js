@@ -9,9 +9,12 @@ export const ARCHIVE = 'copartition.zip';
 /** In megabytes. The published engine has about half of this, and that of `cargo xtask serve` much more. */
 const MAX_OPTIMIZED = 6;
 
-/** A built site has the archive, and `cargo xtask serve` bundles it on request. @param {string | null} site */
+/** A built site has the archive, and `cargo xtask serve` bundles it on request. The npm package's room has none. @param {string | null} site */
 export const hasArchive = (site) =>
-  site !== null && !isAlone() && (isLocal(site) || document.querySelector('meta[name="copartition-file"]') !== null);
+  site !== null &&
+  !isAlone() &&
+  !document.querySelector('meta[name="copartition-archive"][content="none"]') &&
+  (isLocal(site) || document.querySelector('meta[name="copartition-file"]') !== null);
 
 /** `null` if the site cannot supply it. @param {string | null} site */
 export const loadArchive = (site) =>

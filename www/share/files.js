@@ -25,3 +25,9 @@ export function maySave() {
   }
   return window.origin !== 'null' || location.protocol === 'file:';
 }
+
+/** The address of the page as one file, if its site has that. */
+export function offlineFile() {
+  const name = document.querySelector('meta[name="copartition-file"]')?.getAttribute('content');
+  return name ? new URL(name, document.baseURI).href : null;
+}

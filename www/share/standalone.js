@@ -2,6 +2,7 @@
 
 import { isAlone } from '../base/files.js';
 import { attributesCode } from './address.js';
+import { offlineFile } from './files.js';
 import { xml } from './svg.js';
 
 /** @typedef {{scripts: string, scriptPolicy: string}} Runtime */
@@ -32,7 +33,7 @@ function runtimeOf(html) {
 }
 
 /**
- * The runtime of this page if it is self-contained, else of the site's embed.html or the npm package's full page.
+ * The runtime of this page if it is self-contained, else of the site's embed.html or of the page as one file.
  * The query makes `cargo xtask serve` bundle embed.html; other servers ignore it.
  * @param {string | null} full the URL of the full page
  */
@@ -44,7 +45,7 @@ export async function loadRuntime(full) {
     const policy = document.querySelector('meta[http-equiv]')?.getAttribute('content');
     return runtimeOf(`${policy};${scripts.join('')}`);
   }
-  for (const url of full ? [new URL('embed.html?bundled', full), full] : []) {
+  for (const url of full ? [new URL('embed.html?bundled', full), offlineFile() ?? full] : []) {
     const runtime = await fetch(url)
       .then((response) => response.text())
       .then(runtimeOf, () => null);

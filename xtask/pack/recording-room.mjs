@@ -1,24 +1,19 @@
 // The README's picture of a live room: the slide with the attendees' keys, beside one of their phones.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-
-import { readLesson, serve } from '../workshop/server.mjs';
+import { newSecrets } from '../../workshop/secrets.mjs';
+import { serve } from '../../workshop/server.mjs';
 
 const KEYS = ['maple', 'birch', 'cedar', 'aspen', 'willow', 'rowan', 'alder'];
 const HEIGHT = 720;
 
 /** @param {import('@playwright/test').Browser} browser @param {string} path */
 export async function recordRoom(browser, path) {
-  const folder = mkdtempSync(join(tmpdir(), 'room-'));
-  const lesson = await readLesson('partitions');
-  const server = await serve({ site: 'dist/site', folder, host: '127.0.0.1', port: 0, lesson });
-  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  const options = { lesson: { name: 'partitions' }, secrets: newSecrets(), host: '127.0.0.1', port: 0 };
+  const server = await serve({ ...options, sources: [['dist/site', '.']] });
   /** @param {string} address @param {number} width */
   const open = async (address, width) => {
     const page = await browser.newPage({ viewport: { width, height: HEIGHT }, locale: 'en', reducedMotion: 'reduce' });
-    await page.goto(`http://127.0.0.1:${port}${address}`);
+    await page.goto(`http://127.0.0.1:${server.port}${address}`);
     return page;
   };
   const slide = await open(`/?presenter=${server.access.token}#v1:lesson=partitions&view=present`, 1280);
@@ -48,5 +43,4 @@ export async function recordRoom(browser, path) {
   await sheet.setContent(`<style>${style}</style><main>${images.join('')}</main>`);
   await sheet.locator('main').screenshot({ path });
   server.close().closeAllConnections();
-  rmSync(folder, { recursive: true });
 }

@@ -31,9 +31,10 @@ const PROJECTS: [(&str, &str); 10] = [
     ("vue", "dist"),
 ];
 
-/// A browser, and for the full run the site generators.
+/// A browser, and for the full run the site generators and a reverse proxy.
 pub fn needs(scope: Scope) -> Vec<Need> {
-    [&browser::needs(scope)[..], if scope == Scope::Full { needs::SITE_GENERATORS } else { &[] }].concat()
+    let full = [needs::SITE_GENERATORS, &[needs::NGINX]].concat();
+    [browser::needs(scope), if scope == Scope::Full { full } else { Vec::new() }].concat()
 }
 
 /// Makes them out of what is in `dist`: the plain ones, and for the full run also those that are made with other programs.

@@ -43,7 +43,9 @@ pub fn features() -> Result {
 pub fn scripts() -> Result {
     tools::packages()?;
     project::run(tools::from_npm("oxlint/bin/oxlint")?.arg("--deny-warnings"))?;
-    project::run(tools::from_npm("prettier/bin/prettier.cjs")?.args(["--check", "{www,tests,xtask}/**/*.{js,mjs,css}"]))
+    project::run(
+        tools::from_npm("prettier/bin/prettier.cjs")?.args(["--check", "{www,workshop,tests,xtask}/**/*.{js,mjs,css}"]),
+    )
 }
 
 /// Checks that the page uses no API that a supported browser lacks.

@@ -85,6 +85,8 @@ const OPENSSL: Need = Need {
 pub const INSPECT: &[Need] = &[COMPILERS, CMAKE, OPENSSL];
 
 pub const TAR: Need = need("tar", || has(&["tar"]), &["tar"]);
+pub const NGINX: Need =
+    Need { brew: &["nginx"], ..need("nginx and openssl", || has(&["nginx", "openssl"]), &["nginx-light", "openssl"]) };
 pub const TIME: Need = need("GNU time", || has(&["time"]), &["time"]);
 pub const REDIS: Need =
     Need { brew: &["redis"], ..need("Redis", || has(&["redis-server", "redis-cli"]), &["redis-server"]) };

@@ -252,7 +252,7 @@ fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
 /// The types of the page's own modules, and those that a page which uses the element gets.
 fn types() -> Result {
     build::declarations()?;
-    project::run(build::tsc()?.args(["--project", "xtask/workshop/jsconfig.json"]))?;
+    project::run(build::tsc()?.args(["--project", "workshop/jsconfig.json"]))?;
     project::run(build::tsc()?.args(["--project", "xtask/compat/jsconfig.json"]))?;
     project::run(build::tsc()?.args(["--project", "tests/types"]))
 }

@@ -25,17 +25,21 @@ const REFUSALS = {
   'name-long': [400, 'A name has up to 24 characters.'],
   'name-braces': [400, 'A name has no braces.'],
   'wrong-code': [403, 'That is not the code.'],
-  'void-code': [403, 'The code is used up. Restart the server for a new one.'],
+  'void-code': [403, 'The code is used up. Press Enter in the terminal for a new one.'],
 };
 
 /** @param {Response} response @param {string} json */
 const send = (response, json, status = 200) =>
   response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' }).end(json);
 
+/** A proxy may replace `Host`, so behind one only its address counts. @param {Request} request @param {URL | null} address */
+const hasOwnOrigin = ({ headers: { origin = '', host } }, address) =>
+  address ? origin === address.origin : URL.canParse(origin) && new URL(origin).host === host;
+
 /** @param {Request} request @param {number} limit */
 async function bodyOf(request, limit) {
-  const [chunks, { origin = '', host }] = [/** @type {Buffer[]} */ ([]), request.headers];
-  if (!URL.canParse(origin) || new URL(origin).host !== host) throw new Refusal('origin');
+  /** @type {Buffer[]} */
+  const chunks = [];
   let size = 0;
   // Leaving the loop early would destroy the connection before the refusal is sent.
   for await (const chunk of request) {
@@ -49,21 +53,31 @@ async function bodyOf(request, limit) {
 /** One audience's snapshot, and the polls that wait for the next. */
 class Feed {
   #run;
+  #snapshot;
   #count = 0;
   #json = '';
   /** @type {Set<Response>} */
   #waiting = new Set();
 
-  /** @param {string} run keeps a version of an earlier run of the server from matching */
-  constructor(run) {
+  /** @param {string} run keeps a version of an earlier run of the server from matching @param {() => object} snapshot */
+  constructor(run, snapshot) {
     this.#run = run;
+    this.#snapshot = snapshot;
   }
 
-  /** Wakes the polls if the snapshot has changed. @param {object} snapshot */
-  update(snapshot) {
-    const json = JSON.stringify(snapshot);
+  /** Wakes the polls if the snapshot has changed. Without any, the next poll finds that out. */
+  update() {
+    if (this.#waiting.size > 0) this.#refresh();
+  }
+
+  #refresh() {
+    const json = JSON.stringify(this.#snapshot());
     if (json === this.#json) return;
     [this.#json, this.#count] = [json, this.#count + 1];
+    this.wake();
+  }
+
+  wake() {
     for (const response of this.#waiting) this.#answer(response);
   }
 
@@ -75,6 +89,7 @@ class Feed {
 
   /** @param {string | null} version the one that the client has @param {Response} response */
   poll(version, response) {
+    this.#refresh();
     if (version !== `${this.#run}.${this.#count}`) return this.#answer(response);
     this.#waiting.add(response);
     const timeout = setTimeout(() => this.#waiting.has(response) && this.#answer(response), POLL_MILLISECONDS);
@@ -85,14 +100,19 @@ class Feed {
   }
 }
 
-/** Returns the handler of the room's three paths. @param {import('./access.mjs').Access} access */
-export function roomHandler(access) {
+/** Returns the handler of the room's three paths. @param {import('./access.mjs').Access} access @param {URL | null} address that of a room on the internet */
+export function roomHandler(access, address) {
+  const joinAddress = address && `${address.href}join?key=${access.secrets.key}`;
   const run = randomBytes(6).toString('hex');
-  const [state, attendees, presenters] = [new RoomState(run), new Feed(run), new Feed(run)];
+  const state = new RoomState(run);
+  const attendees = new Feed(run, () => state.forAttendees());
+  const presenters = new Feed(run, () => ({ ...state.forPresenter(Date.now()), joinAddress }));
   const publish = () => {
-    attendees.update(state.forAttendees());
-    presenters.update(state.forPresenter(Date.now()));
+    attendees.update();
+    presenters.update();
   };
+  // The old notes view then asks again, and is refused.
+  access.on('unpair', () => presenters.wake());
 
   /** @param {Request} request @param {Response} response */
   async function handle(request, response) {
@@ -105,6 +125,7 @@ export function roomHandler(access) {
       return (role === 'attendee' ? attendees : presenters).poll(searchParams.get('version'), response);
     }
     if (request.method !== 'POST') throw new Refusal('invalid');
+    if (!hasOwnOrigin(request, address)) throw new Refusal('origin');
     const body = await bodyOf(request, role === 'slide' ? MAX_BODY.slide : MAX_BODY.other);
     if (pathname === '/room/pair') return send(response, JSON.stringify({ token: access.pair(body.code) }));
     if (role === 'attendee') state.attend(device, body, Date.now());

@@ -25,10 +25,12 @@ function deferHeaders(response) {
 
 /** @param {string} folder */
 export function fileHandler(folder) {
-  const send = sirv(folder, { gzip: true, etag: true, maxAge: 0 });
+  const send = sirv(folder, { gzip: true, etag: true });
   return (/** @type {Request} */ request, /** @type {Response} */ response) => {
     // No file needs ranges, and sirv misreads several kinds.
     delete request.headers.range;
+    // A tunnel's cache must not pass a file on to those without the join key.
+    response.setHeader('cache-control', 'private, no-cache');
     deferHeaders(response);
     response.on('pipe', (file) => {
       file.on('error', () => fail(response));

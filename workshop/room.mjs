@@ -1,11 +1,11 @@
 // The state of the live room. It knows no HTTP, clock or storage: the caller passes the time, and checks who is the presenter.
 
-import { emptyRoom, flawOf } from '../../www/room/rules.js';
+import { emptyRoom, flawOf } from '../www/room/rules.js';
 
-/** @typedef {import('../../www/room/protocol.js').Room} Room */
-/** @typedef {import('../../www/room/protocol.js').Question} Question */
-/** @typedef {import('../../www/room/protocol.js').AttendeeAction} AttendeeAction */
-/** @typedef {import('../../www/room/protocol.js').PresenterAction} PresenterAction */
+/** @typedef {import('../www/room/protocol.js').Room} Room */
+/** @typedef {import('../www/room/protocol.js').Question} Question */
+/** @typedef {import('../www/room/protocol.js').AttendeeAction} AttendeeAction */
+/** @typedef {import('../www/room/protocol.js').PresenterAction} PresenterAction */
 
 export const MAX_DEVICES = 300;
 export const MAX_ACTIONS_PER_SECOND = 10;
@@ -23,7 +23,7 @@ export class RoomState {
   #room = null;
   /** When each device was seen, and its actions of the last second. @type {Map<string, {seenAt: number, actions: number[]}>} */
   #devices = new Map();
-  /** @type {import('../../www/room/protocol.js').PresenterSnapshot['commands']} */
+  /** @type {import('../www/room/protocol.js').PresenterSnapshot['commands']} */
   #commands = [];
   #run;
   #evictions = 0;
