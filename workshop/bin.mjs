@@ -14,4 +14,5 @@ const files = [['workshop/site', '.'], ...SHARED];
 await runWorkshop({
   sources: files.map(([source, path]) => [inPackage(source), path]),
   catalog: inPackage('lesson/lessons.json'),
+  pkg: inPackage('pkg'),
 });

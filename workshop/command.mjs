@@ -10,9 +10,10 @@ import { inLink } from './lesson.mjs';
 import { HELP, parseOptions } from './options.mjs';
 import { readSecrets, secretsFile, writeSecrets } from './secrets.mjs';
 import { serve } from './server.mjs';
+import { warningsOf } from './warnings.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof serve>>} Server */
-/** `catalog` is the path of `lessons.json`. @typedef {{sources: import('./site.mjs').Sources, catalog: string}} Site */
+/** `catalog` is the path of `lessons.json`, and `pkg` the engine's folder. @typedef {{sources: import('./site.mjs').Sources, catalog: string, pkg: string}} Site */
 
 /** @param {string} root @param {import('./hosts.mjs').Host[]} hosts */
 function localAdvice(root, [first, ...others]) {
@@ -28,12 +29,13 @@ function localAdvice(root, [first, ...others]) {
 }
 
 /** @param {Site} site @returns {Promise<Server | void>} */
-async function start({ sources, catalog }) {
+async function start({ sources, catalog, pkg }) {
   const options = await parseOptions(process.argv.slice(2), JSON.parse(await readFile(catalog, 'utf8')));
   if (options.help) return console.log(HELP);
   const { address, lesson } = options;
   const hosts = hostsOf(options.host, networkInterfaces());
   if (hosts.length === 0) throw new Error('this computer has no network address: join the Wi-Fi of the room first');
+  for (const warning of await warningsOf(lesson, pkg)) console.log(`Warning:   ${warning}`);
   if (options.check) return;
 
   const file = secretsFile(address);

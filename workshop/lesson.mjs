@@ -2,9 +2,9 @@
 
 import { readFile } from 'node:fs/promises';
 
-import { written } from '../www/lesson/course.js';
+import { fromFile } from '../www/lesson/course.js';
 
-/** `name` is its name in a link, `steps` selects a version, and `text` is the content of its file. @typedef {{name: string, steps?: string, text?: string}} Lesson */
+/** `name` is its name in a link, `steps` selects a version, and `course` is what its file has. @typedef {{name: string, steps?: string, course?: import('../www/lesson/course.js').Course}} Lesson */
 /** The parts of `lessons.json` that name lessons and their versions. @typedef {{lessons: Record<string, string[]>, schedules: Record<string, Record<string, string>>}} Catalog */
 
 const MINUTES_PER_STEP = 5;
@@ -19,9 +19,9 @@ export async function readLesson(given, catalog) {
   const bytes = await readFile(given).catch(() => null);
   if (!bytes) throw new Error(`${given} is neither a readable file nor one of: ${names.join(', ')}`);
   try {
-    return { name: 'workshop.json', text: written(new TextDecoder().decode(bytes), given).text };
+    return { name: 'workshop.json', course: fromFile(bytes, given) };
   } catch (error) {
-    throw new Error(`${given} is not a valid lesson (${/** @type {Error} */ (error).message})`, { cause: error });
+    throw new Error(`${given} is not a valid lesson.\n${/** @type {Error} */ (error).message}`, { cause: error });
   }
 }
 

@@ -12,6 +12,7 @@ const inProject = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url)
 const server = await runWorkshop({
   sources: [[inProject('dist/site'), '.']],
   catalog: inProject('www/lesson/lessons.json'),
+  pkg: inProject('dist/site/pkg'),
 });
 if (server && !existsSync(inProject('dist/site/.published'))) {
   const megabytes = ((await downloadSize(server.folder)) / 1e6).toFixed(1);

@@ -32,7 +32,7 @@ const meta = (name, content) => `<meta name="copartition-${name}" content="${con
  */
 export async function copySite(folder, { sources, lesson, address }) {
   for (const [source, path] of sources) await cp(source, join(folder, path), { recursive: true, dereference: true });
-  if (lesson.text) await writeFile(join(folder, lesson.name), lesson.text);
+  if (lesson.course?.text) await writeFile(join(folder, lesson.name), lesson.course.text);
   const tags = [
     meta('join', inLink(lesson)),
     meta('room', address ? 'keyed' : 'live'),

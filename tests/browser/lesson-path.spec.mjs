@@ -54,7 +54,51 @@ for (const [lesson, lang, tag] of [
     await page.setViewportSize({ width: 1024, height: 768 });
     expect(await walk(page, `${link}&view=present`, byKey)).toEqual(pages);
     expect(await overflowing(page, '.talk')).toEqual([]);
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await walk(page, `${link}&view=present`, byKey);
   });
+
+const SCREENS = [
+  [390, 664, ''],
+  [1024, 768, '&view=present'],
+  [1920, 1080, '&view=present'],
+];
+
+for (const lang of ['en', 'id'])
+  test(
+    `the keys show each puzzle's solution, which fits and does not count, in ${lang}`,
+    { tag: lang === 'en' ? [] : '@full' },
+    async ({ page }) => {
+      test.setTimeout(200_000);
+      await page.goto('/#v1:lesson=puzzles');
+      await page.locator('.ask').waitFor();
+      for (const [width, height, view] of SCREENS) {
+        await page.setViewportSize({ width, height });
+        const pages = await walk(page, `v1:lesson=puzzles&lesson.step=1&lang=${lang}${view}`, byKey);
+        expect(pages.map((link) => link.includes('page=solution'))).toEqual(Array(4).fill([false, true]).flat());
+        if (!view) await expect(page.locator('.score')).toContainText(/ 0 \w+ 4/);
+      }
+      await show(page, 'v1:lesson=puzzles&lesson.page=solution&lang=en');
+      await expect(page.getByLabel('key column')).toHaveValue('customer');
+      await page.keyboard.press('PageUp');
+      await expect(page.getByLabel('key column')).toHaveValue('region');
+    },
+  );
+
+test('an own step with four options of 40 characters fits every screen', async ({ page }) => {
+  const guesses = ['0-2', '3-5', '6-8', '9-10'].map((range) => `${range} = Somewhere between these numbers of keys.`);
+  const question = 'How many of our shops have the same partition in both topics?';
+  const steps = [
+    { link: 'v1:', lead: 'Orders has 6 partitions, and payments 8.', question, take: 'Match the counts.', guesses },
+  ];
+  const link = `v1:lesson=own&lesson.step=1&lesson.text=${encodeURIComponent(JSON.stringify({ steps }))}`;
+  await page.goto(`/#${link}`);
+  await page.locator('.ask').waitFor();
+  for (const [width, height, view] of SCREENS) {
+    await page.setViewportSize({ width, height });
+    expect(await walk(page, link + view, byKey)).toHaveLength(2);
+  }
+});
 
 test('every optional tab continues to the why, by either way', { tag: '@full' }, async ({ page }) => {
   test.setTimeout(400_000);
@@ -120,6 +164,7 @@ test('a saved lesson opens in the editor, and saves again without loss', async (
   await choose(JSON.stringify(lesson));
   await expect(page.getByLabel('Lesson title')).toHaveValue('Ours');
   await expect(page.getByText('too long for a QR code')).toBeVisible();
+  await expect(page.locator('.warnings')).toHaveText(/^Field “version”: There is no such field/);
   expect(await saved()).toEqual(lesson);
 
   await page.getByLabel('Why (').first().fill('So.');

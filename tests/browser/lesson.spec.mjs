@@ -154,7 +154,7 @@ test("step 3 has a tab with the cycle of 24, which a slider scrubs", async ({ pa
 test("the chart runs a wrong guess first, and the rule and the mark wait for the answer", async ({ page }) => {
   await open(page, place("partitions", 4, "en"));
   await press(page, "1");
-  await expect(page.locator(".outcome h2")).toHaveText("Your 12 matches 3 of 10 keys.");
+  await expect(page.locator(".outcome h2")).toHaveText("With your 12 partitions, 3 of 10 keys match.");
   await expect(page.locator(".drawn .rail-names")).toContainText("12 partitions");
   await expect(page.locator(".take")).toBeHidden();
   await expect(page.getByText("✓ Answer")).toHaveCount(0);
@@ -168,10 +168,10 @@ test("the recap has each guess, leads back to its step, and opens the key input"
   await press(page, "2");
   for (const name of ["Why?", "Your turn", "Show me", "Finish"]) await page.getByRole("button", { name }).click();
   await expect(page.locator(".end li").last()).toContainText("The fix. Set partitioner=");
-  await expect(page.locator(".end li").last()).toContainText("Your guess: 4 to 6. Answer: 0 to 3");
+  await expect(page.locator(".end li").last()).toContainText("Your guess: 4 to 6 keys. Answer: 0 to 3 keys");
   await axe(page, "co-partition");
   await page.getByRole("button", { name: "The partitioners must match too." }).click();
-  await expect(page.getByRole("button", { name: "4 to 6 Your guess" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "4 to 6 keys Your guess" })).toBeVisible();
   await page.getByRole("combobox", { name: "Go to a step" }).selectOption("Recap");
   await page.getByRole("button", { name: "Try your own keys" }).click();
   await expect(page.locator(".add")).toBeFocused();
@@ -216,7 +216,7 @@ test("a repaint between two edits of a draft loses neither", { tag: "@full" }, a
 test("what a step shows stands in the address, and Back and a reload lead there", async ({ page }) => {
   await open(page, place("partitions", 3, "en"));
   await press(page, "3");
-  await expect(page.locator("[data-guess]")).toHaveText(["0 to 3 ✓ Answer", "4 to 6", "7 to 9 Your guess", "All"]);
+  await expect(page.locator("[data-guess]")).toHaveText(["0 to 3 keys ✓ Answer", "4 to 6 keys", "7 to 9 keys Your guess", "All keys"]);
   await page.getByRole("button", { name: "7 partitions" }).click();
   await expect.poll(() => page.evaluate(() => location.hash)).toBe("#v1:lesson=partitions&lesson.step=3&lesson.choice=3&lesson.change=1&b=7&lang=en");
   await expect(page.locator(".outcome h2")).toHaveText("Only 2 of 10 keys have matching partitions.");
@@ -317,7 +317,7 @@ test("a trainer's own lesson, made on the page, opens on another machine", { tag
   await page.getByLabel("Lesson title").fill("Our topics");
   await page.getByLabel("Scenario").fill("a=4");
   await page.getByLabel(/^Question/).fill("How many <b>of ours</b>?");
-  await expect(page.getByText("Expected a link that starts with v1:")).toBeVisible();
+  await expect(page.getByText("Use the part of Copy link that starts with v1:")).toBeVisible();
   await expect(page.getByLabel("Scenario")).toHaveValue("a=4");
   await page.getByLabel("Scenario").fill("https://example.org/#v1:a=4&b=4&rows=x;y;z");
   await page.getByLabel("Changes to try").fill("b=5");
@@ -345,7 +345,7 @@ test("a lesson beside the page is read, and what is wrong with one is said", asy
   await page.route("**/bad.json", lesson([{ link: "v1:", question: "?", figure: "no.such.place" }, {}]));
   await open(page, "/#v1:lesson=talk.json");
   await expect(page.locator(".ask h2")).toHaveText("All of them?");
-  for (const [name, text] of [["bad.json", "2.question: A step needs a question."], ["none", "There is no lesson “none”."], ["..%2Fx.json", "must be a file hosted with this page"], ["gone.json", "Could not load gone.json"]]) {
+  for (const [name, text] of [["bad.json", "Step 2, field “question”: A step needs a question."], ["none", "There is no lesson “none”."], ["..%2Fx.json", "must be a file hosted with this page"], ["gone.json", "Could not load gone.json"]]) {
     await open(page, `/#v1:lesson=${name}`);
     await expect(page.getByRole("alert")).toContainText(text);
   }
@@ -360,7 +360,7 @@ test("on paper there is each question without its answer, and then the speaker n
   await expect(page.locator(".lesson .slide")).toBeHidden();
   await expect(page.locator(".worksheet canvas:visible")).toHaveCount(lessons.partitions.length);
   await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("Usual wrong guess: Most keys");
-  await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("✓ Answer: 0 to 3. Only 1 of 10 keys");
+  await expect(page.locator(".worksheet .notes li").nth(2)).toContainText("✓ Answer: 0 to 3 keys. Only 1 of 10 keys");
   await expect(page.locator(".worksheet")).not.toContainText("QR code");
   const text = await page.locator(".worksheet > ol").innerText();
   expect(text).toContain("How many of the 10 keys land on the same partition in both topics?");

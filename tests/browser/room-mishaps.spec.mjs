@@ -85,6 +85,7 @@ test('text that is typed into a puzzle is no shortcut', async ({ room }) => {
   await expect(slide.locator('.lesson textarea').first()).toHaveValue(/paymentR/);
   await next(slide);
   await expect.poll(() => actions).toEqual(['show']);
+  await expect(slide.locator('.lesson textarea')).toHaveValue('MSET order:{jakarta} 1 payment:{jakarta} 2');
 });
 
 test('the notes view turns a hidden slide', async ({ room }) => {

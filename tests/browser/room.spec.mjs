@@ -24,7 +24,9 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   await expect(count(slide)).toHaveText('5 of 5 have voted');
   await expect(phones[0].getByRole('button', { name: /answer/ })).toHaveCount(0);
   await next(slide);
-  await expect(votes(slide)).toHaveText(['0', '1', '4 ✓']);
+  await expect(votes(slide)).toHaveText(['0 votes', '1 vote', '4 votes']);
+  await expect(count(slide)).toContainText('4 of 5 were right');
+  await each([slide, phones[0]], (page) => expect(page.locator('[data-numbered]')).toHaveCount(0));
   await expect(phones[4].locator('[data-guess="2"]')).toContainText('Your guess');
 
   await enter(phones[0], 'a{b}');
@@ -55,7 +57,13 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   await vote(awake[3], 2);
   await expect(count(slide)).toHaveText('4 of 5 have voted');
   await next(slide);
-  await expect(votes(slide)).toHaveText(['3 ✓', '1', '0', '0']);
+  await expect(slide.locator('[data-guess]')).toHaveText([
+    /^0 to 3 keys.*3 votes$/,
+    '4 to 6 keys1 vote',
+    '7 to 9 keys0 votes',
+    'All keys0 votes',
+  ]);
+  await expect(slide.locator('[data-correct]')).toContainText('3 votes');
   await fits(slide);
 
   await press(slide, 'This room');
@@ -92,7 +100,9 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   await setAsleep(sleeper, false);
   await vote(sleeper, 4);
   await expect(count(slide)).toHaveText('1 of 6 have voted');
-  await next(slide, 11);
+  await next(slide, 8);
+  await shows([slide, sleeper], '0 of 6 have both keys in one slot.');
+  await next(slide, 4);
   await shows([slide, sleeper], '6 of 6 have both keys in one slot.');
   await next(slide);
   await expect(count(slide)).toHaveText(['80% right', '75% right', '100% right', '100% right', '']);
@@ -116,7 +126,7 @@ test('the notes view pairs, turns the slide, hides a name and resets a question'
   await expect(notes.getByRole('heading')).toHaveText('1. A key and its partition · Question');
   await expect(notes.locator('main')).toContainText(/of 20 minutes.*4:00.*Next: .* Answer.*Ask: Does the producer/);
   await vote(phone, 1);
-  await expect(votes(notes)).toHaveText(['1', '0', '0 ✓']);
+  await expect(votes(notes)).toHaveText(['1 vote', '0 votes', '0 votes']);
   await press(notes, 'Next');
   await phone.locator('.key-field input').fill('half typed');
   await press(notes, 'Next');

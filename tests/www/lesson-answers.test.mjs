@@ -93,7 +93,7 @@ for (const { lang, words, courses: all, open: openIn } of languages)
           }
           if (!current.isGuess) continue;
           const tried = evaluate(current.link);
-          assert.equal(String(tried.settings.b.partitions), option.text);
+          assert.equal(tried.settings.b.partitions, parseInt(option.text));
           assert.ok(plain(current.headline).includes(told(figure(tried, step.result), words)));
           assert.ok(!isRight(option, { value: visibleValue({ figure: step.figure }, tried) }));
         }

@@ -24,8 +24,9 @@ export const languages = ['en', 'id'].map((lang) => {
   const language = new Language(lang, words.json);
   const describe = (link) =>
     withView(link, (view) => {
-      const { sentence, charts } = view.say(language);
-      return { ...sentence, sign: view.caption(language).sign, hasChart: charts.length > 0 };
+      const { sentence, charts, issues } = view.say(language);
+      const [{ sign }, hasChart] = [view.caption(language), charts.length > 0];
+      return { ...sentence, sign, hasChart, issues: issues.map(({ text }) => text) };
     });
   const offers = { title: (client) => language.title(client), assignorNames: new Map() };
   const engine = { words, evaluate, describe, choices: choices(), offers };

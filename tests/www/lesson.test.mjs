@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { at, written as number } from "../../www/base/paths.js";
 import { figure, filled, guess, guessesFor, isRight, told } from "../../www/lesson/asked.js";
-import { Unreadable, written } from "../../www/lesson/course.js";
+import { written } from "../../www/lesson/course.js";
 import { linkOf, placeIn, sameFields, scenariosOf } from "../../www/lesson/place.js";
 import { best, changed, changes, isSolved } from "../../www/lesson/puzzle.js";
 import { VALUES, stepFor } from "../../www/lesson/values.js";
@@ -55,14 +55,14 @@ test("the hour teaches what it says it does", () => {
   assert.deepEqual(outcomes, [
     ["Always the same one", "", ""],
     ["Clearly more", "54%", "41.8%", "30%", "19%"],
-    ["0 to 3", "1 of 10", "2 of 10", "10 of 10", "1 of 10", "1 of 10"],
-    ["6", "6", "3 of 10", "10 of 10", "10 of 10"],
-    ["0 to 3", "0 of 10", "10 of 10", "0 of 10"],
+    ["0 to 3 keys", "1 of 10", "2 of 10", "10 of 10", "1 of 10", "1 of 10"],
+    ["6 partitions", "6", "3 of 10", "10 of 10", "10 of 10"],
+    ["0 to 3 keys", "0 of 10", "10 of 10", "0 of 10"],
     ["No", "", "34.3%", "100%", "0%"],
     ["60 to 100%", "70%", "70%", "70%", "10%"],
     ["Under a third", "20.1%", "42%", "20.1%", "50%"],
-    ["0 to 3", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
-    ["3", "3 of 9", "0 of 6", "6 of 12"],
+    ["0 to 3 keys", "0 of 10", "10 of 10", "10 of 10", "0 of 10"],
+    ["3 consumers", "3 of 9", "0 of 6", "6 of 12"],
     ["About half", "501 of 1,000", "859 of 1,000", "667 of 1,000", "", ""],
     ["No", "", "", "", "", ""],
   ]);
@@ -133,17 +133,11 @@ test("the key with many small values is the solution, and a second change is one
   assert.ok(!isSolved(puzzle, work(twice), twice, link));
 });
 
-test("a lesson of one's own is read, or each mistake is named with its place", () => {
+test("a lesson of one's own is read", () => {
   const text = JSON.stringify({ title: "Mine <b>", steps: [{ link: "v1:a=4&b=4", question: "How many?", changes: ["b=5"] }] });
   const { title, steps } = written(text, "own");
   assert.deepEqual([title, steps[0].question, steps[0].changes[0].set.get("b")], ["Mine <b>", "How many?", "5"]);
   assert.deepEqual(shown(steps[0], english).right, ["9 or 10"]);
-  for (const [given, wrong] of [
-    ["{", ["lesson not-json"]],
-    ["[]", ["steps no-steps"]],
-    ['{"steps": [{"link": "a=6", "take": 3}]}', ["1.question no-question", "1.link not-a-link", "1.take not-text"]],
-    ['{"steps": [{"link": "v1:", "question": "?", "guesses": "0-2"}, null]}', ["1.guesses not-texts", "2 not-a-step"]],
-  ]) assert.throws(() => written(given, "own"), (error) => error instanceof Unreadable && assert.deepEqual(error.all.map(({ where, code }) => `${where} ${code}`), wrong) === undefined);
 });
 
 test("both languages have the same texts, with the same numbers in them", () => {

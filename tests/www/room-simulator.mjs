@@ -169,7 +169,7 @@ class Slide extends Client {
   }
 
   initial = (saved) => slide.initial(saved, `tab ${this.room.tick()}`);
-  view = () => slideView(this.lesson, this.lesson.place.page === 'start');
+  view = () => slideView(this.lesson);
   act = (action) => this.room.server.present(action, this.room.tick());
   snapshot = () => this.room.server.forPresenter(this.room.now);
 

@@ -158,3 +158,12 @@ export const WITHOUT = {
   en: new Words('en', '{"state.missing": "Part of this figure failed to load ({file}).", "state.again": "Try again"}'),
   id: new Words('id', '{"state.missing": "Ada bagian gambar ini yang gagal dimuat ({file}).", "state.again": "Coba lagi"}'),
 };
+
+/**
+ * Messages that are in a module instead of the catalog. Returns the words of a language.
+ * @param {Record<string, [english: Entry, indonesian: Entry]>} messages
+ */
+export function bilingual(messages) {
+  const [en, id] = ['en', 'id'].map((lang, index) => new Words(lang, JSON.stringify(Object.fromEntries(Object.entries(messages).map(([name, texts]) => [name, texts[index]])))));
+  return (/** @type {string | undefined} */ lang) => (lang === 'id' ? id : en);
+}

@@ -2,11 +2,14 @@
 
 import { save } from '../share/files.js';
 import { copyInto } from '../ui/controls.js';
-import { el, setText } from '../ui/dom.js';
+import { el, patch, setText, sign } from '../ui/dom.js';
+import { checkSteps } from './check.js';
 import { MAX_CODE_LENGTH, publicAddress } from './code.js';
-import { OWN, Unreadable, flaws, written } from './course.js';
+import { OWN, fromFile, stepFrom } from './course.js';
 import { parseDraft, restoreDraft, saveDraft } from './draft.js';
 import { FormField, action } from './form-field.js';
+import { readLesson } from './format.js';
+import { Unreadable, issueText, messageOf } from './issues.js';
 import { START, linkOf } from './place.js';
 import { marked } from './prose.js';
 import { StepEditor } from './step-editor.js';
@@ -27,11 +30,14 @@ export class Composer {
   /** The draft as the link last had it. @type {string | null} */
   #linked = null;
   #isSaved = true;
+  /** The warnings about the encoding of the file that was opened. @type {import('./issues.js').Issue[]} */
+  #fileWarnings = [];
   /** The removed steps with their places, the latest last. @type {{step: Draft, index: number}[]} */
   #removed = [];
 
   #heading = el('h2', { tabindex: -1 });
   #hint = el('p', { class: 'explanation' });
+  #warnings = el('ul', { class: 'warnings', 'aria-live': 'polite' });
   #title = new FormField(el('input', { type: 'text' }), (title, isFinal) => {
     this.#draft.title = title;
     this.#edited(isFinal);
@@ -59,13 +65,15 @@ export class Composer {
     this.#tools = tools;
     const file = this.#file;
     file.addEventListener('change', async () => {
-      const text = await file.files?.[0]?.text();
+      const bytes = await file.files?.[0]?.arrayBuffer();
       file.value = '';
-      if (text !== undefined) this.#open(text);
+      if (bytes) this.#open(new Uint8Array(bytes));
     });
     const { add, restore, other, start, copy, save, open, discard } = this.#buttons;
-    this.element = el('section', { class: 'compose' }, this.#heading, this.#hint, this.#title.element, this.#steps);
+    this.element = el('section', { class: 'compose' }, this.#heading, this.#hint, this.#warnings);
     this.element.append(
+      this.#title.element,
+      this.#steps,
       el('div', { class: 'ways' }, restore, add, other),
       this.#nextHint,
       this.#issue,
@@ -79,7 +87,7 @@ export class Composer {
     this.#tools = tools;
     const isNew = text !== this.#linked;
     if (isNew) this.#draft = parseDraft(this.#linked === null || text === '' ? restoreDraft(text) : text);
-    if (isNew) this.#removed = [];
+    if (isNew) [this.#removed, this.#fileWarnings] = [[], []];
     if (this.#draft.steps.length + this.#removed.length === 0)
       this.#draft.steps.push(stepFor(tools.evaluate('v1:'), tools.words));
     this.#linked = text;
@@ -96,17 +104,27 @@ export class Composer {
   #render() {
     const { words } = this.#tools;
     const say = (/** @type {string} */ id) => words.text(`lesson.make.${id}`);
-    const issues = flaws(this.#draft).filter(({ code }) => this.#isSubmitted || code !== 'no-question');
-    const issueAt = (/** @type {string} */ place) =>
-      issues
-        .flatMap(({ where, code, given }) => (where === place ? [words.text(`lesson.bad.${code}`, { given })] : []))
+    const { steps, issues } = readLesson(this.#draft);
+    const errors = issues.filter(({ code, isWarning }) => !isWarning && (this.#isSubmitted || code !== 'no-question'));
+    const issueAt = (/** @type {string} */ field, /** @type {number} */ step = 0) =>
+      errors
+        .flatMap((error) => (error.field === field && (error.step ?? 0) === step ? [messageOf(error, words.lang)] : []))
         .join(' ');
+    const warnings = [
+      ...this.#fileWarnings,
+      ...issues.filter(({ isWarning }) => isWarning),
+      ...checkSteps(steps.map(stepFrom), this.#tools),
+    ];
+    patch(
+      this.#warnings,
+      warnings.map((warning) => el('li', {}, sign('hot'), issueText(warning, words.lang))),
+    );
     const old = this.#editors;
     this.#editors = new Map(this.#draft.steps.map((step) => [step, old.get(step) ?? this.#editorOf(step)]));
     // Moving an element would restart its chart, so an editor that is in its place stays.
     for (const [step, { element }] of old) if (!this.#editors.has(step)) element.remove();
     for (const [index, editor] of [...this.#editors.values()].entries()) {
-      editor.update(index + 1, this.#editors.size, (field) => issueAt(`${index + 1}.${field}`));
+      editor.update(index + 1, this.#editors.size, (field) => issueAt(field, index + 1));
       const there = this.#steps.children.item(index);
       if (there !== editor.element) this.#steps.insertBefore(editor.element, there);
     }
@@ -126,22 +144,22 @@ export class Composer {
     this.#codeHint.replaceChildren(...marked(words.text('lesson.join.long')));
   }
 
-  /** Makes a file the draft. @param {string} text */
-  #open(text) {
+  /** Makes a file the draft. @param {Uint8Array} bytes */
+  #open(bytes) {
     const { words, evaluate } = this.#tools;
+    let course;
     try {
-      written(text, OWN);
+      course = fromFile(bytes, OWN);
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
-      const issues = error.all.map(
-        ({ where, code, given }) => `${where}: ${words.text(`lesson.bad.${code}`, { given })}`,
-      );
-      return setText(this.#issue, issues.join(' '));
+      return setText(this.#issue, error.all.map((issue) => issueText(issue, words.lang)).join('\n'));
     }
+    const { text = '', warnings = [] } = course;
     const [opened, untouched] = [parseDraft(text), { title: '', steps: [stepFor(evaluate('v1:'), words)] }];
     const losesDraft = [opened, untouched].every((draft) => JSON.stringify(draft) !== this.#text);
     if (losesDraft && !confirm(words.text('lesson.make.confirmReplace'))) return;
     this.#draft = opened;
+    this.#fileWarnings = warnings.filter(({ line }) => line);
     this.#removed = [];
     this.#edited(true);
     this.#heading.focus();
@@ -205,7 +223,7 @@ export class Composer {
   #discard() {
     if (!confirm(this.#tools.words.text('lesson.make.confirmDiscard'))) return;
     this.#draft = parseDraft('');
-    this.#removed = [];
+    [this.#removed, this.#fileWarnings] = [[], []];
     this.#isSubmitted = false;
     this.#edited(true);
   }
@@ -215,7 +233,7 @@ export class Composer {
     this.#render();
     const invalid = /** @type {HTMLElement | null} */ (this.element.querySelector('[aria-invalid], .pending button'));
     invalid?.focus();
-    return invalid === null && flaws(this.#draft).length === 0;
+    return invalid === null && readLesson(this.#draft).issues.every(({ isWarning }) => isWarning);
   }
 
   /** @param {HTMLButtonElement} button */

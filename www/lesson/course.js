@@ -2,7 +2,11 @@
 
 import { encodeValue, fieldsIn } from '../base/fields.js';
 import { load } from '../base/files.js';
+import { readLesson, readStep } from './format.js';
 import { conditionsOf } from './goals.js';
+import { Unreadable } from './issues.js';
+import { decode, jsonIssue } from './json.js';
+import { taskFrom } from './task.js';
 import { panelsOf } from './values.js';
 
 /** @typedef {{set: import('./place.js').Fields, type: string | null, text: string}} Change fields that are set together, or one that a person types */
@@ -35,6 +39,7 @@ import { panelsOf } from './values.js';
  * @property {number[]} [retired] the changes that only released links lead to
  * @property {import('./task.js').Task} [task] that of a built-in step
  * @property {number} [room] the change whose scenario a live room shows with its own keys
+ * @property {boolean} [passesRoom] whether the path leads there from the answer
  * @property {string} [sends] a second key that the student can send to the queues, which replace the answer's chart
  * @property {import('./puzzle.js').Puzzle} [puzzle] what is to be reached, in place of a question
  */
@@ -44,27 +49,16 @@ import { panelsOf } from './values.js';
  * @property {string} title
  * @property {Step[]} steps
  * @property {string} [text] the JSON of one that is not built in
+ * @property {import('./issues.js').Issue[]} [warnings] about that JSON
  * @property {{steps: string, title: string, minutes?: number}[]} [schedules] the shorter versions that its menu offers
  * @property {string} [subject] its title without a duration, for any other selection of steps
  */
-/** @typedef {{where: string, code: string, given: string}} Wrong what cannot be in a lesson; words begin with `lesson.bad.` */
-
-/** A lesson that cannot be read, with all that is wrong with it. */
-export class Unreadable extends Error {
-  /** @param {Wrong[]} all */
-  constructor(all) {
-    super(all.map(({ where, code }) => `${where}: ${code}`).join(', '));
-    this.all = all;
-  }
-}
 
 /** The puzzles are a lesson of this name. */
 export const PUZZLES = 'puzzles';
 /** A lesson of one's own has this name where its text is in the link, and the other one while it is written. */
 export const OWN = 'own';
 export const NEW = 'new';
-/** So many steps at most. */
-const MOST = 40;
 /** What a step cannot do without. */
 const FIGURE = 'alignment.keysTogether of alignment.keys';
 
@@ -95,12 +89,13 @@ export function coursesOf(all, said) {
     const intros = (opening ?? does.intros ?? []).map((/** @type {string} */ id) => said.intros[id]);
     const [why, fix] = ['why', 'fix'].map((part) => ({ text: says[part], change: does[part] }));
     const guesses = does.guesses?.map((/** @type {string} */ guess, /** @type {number} */ at) => (says.guesses?.[at] ? `${guess} = ${says.guesses[at]}` : guess));
-    const task = does.task && { ...does.task, ...says.task, goals: conditionsOf(does.task.goals), nameOf: (/** @type {string} */ value) => says.task.options?.[value] ?? value, solved: () => says.task.solved };
-    return { ...stepOf({ ...does, ...says, guesses, why, fix, texts: says.changes, changes: does.changes }), intros, task, room: does.room, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
+    const task = does.task && taskFrom({ ...does.task, ...says.task });
+    const { values } = readStep({ ...does, ...says, guesses, why, fix, texts: says.changes });
+    return { ...stepFrom({ ...values, changes: does.changes }), intros, task, room: does.room, passesRoom: does.passesRoom, sends: does.sends, subject: says.subject, start: says.start, headlines: says.headlines, cycle: does.cycle, retired: does.retired, revised: does.revised };
   };
   const puzzles = Object.entries(all.puzzles).map(([name, does]) => {
-    const { goals: says, unmet, why, hint, rejections, settings, ...texts } = said.puzzles[name];
-    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, goals: conditionsOf(does.goals), says, unmet, why, hint, rejections, names: settings ?? said.puzzles.settings } };
+    const { goals: says, unmet, why, hint, rejections, settings, options, ...texts } = said.puzzles[name];
+    return { ...stepOf({ link: does.link, shows: does.shows, ...texts }), puzzle: { ...does, goals: conditionsOf(does.goals), says, unmet, why, hint, rejections, options, names: settings ?? said.puzzles.settings } };
   });
   const schedulesOf = (/** @type {string} */ name) => Object.entries(all.schedules[name] ?? {}).map(([minutes, steps]) => ({ steps, minutes: Number(minutes), title: said.schedule.replace('{subject}', said.subjects[name]).replace('{n}', minutes) }));
   return new Map([
@@ -109,29 +104,21 @@ export function coursesOf(all, said) {
   ]);
 }
 
-/** A string, or the `text` of an object; empty for any other value. @param {any} given @returns {string} */
-export const textIn = (given) => [given, given?.text].find((text) => typeof text === 'string') ?? '';
+/** A step of a lesson file, whatever is wrong with it. @param {unknown} given */
+export const stepOf = (given) => stepFrom(readStep(given).values);
 
-/** The task of a fix, with its goal if it has one. @param {any} fix @returns {Pick<Explanation, 'task' | 'goal' | 'limit'>} */
-export function taskIn(fix) {
-  const [task, goal, limit] = [textIn(fix?.task), textIn(fix?.goal), fix?.limit];
-  return task ? { task, ...(goal && { goal }), ...(typeof limit === 'number' && limit > 0 && limit <= 1 && { limit }) } : {};
-}
-
-/** @param {any} given @returns {Step} */
-export function stepOf({ link = 'v1:', lead = '', question = '', figure: named, figure = FIGURE, result = figure, answer = '', shows = '', bet = 0, proof = 0, guesses = [], changes = [], texts = [], take = '', notes = [], intro, why, fix }) {
-  const changeNumber = (/** @type {unknown} */ given, least = 0) => Math.min(Math.max(Math.trunc(Number(given)) || 0, least), changes.length);
-  /** Older files may have these fields with any value. @param {any} given @param {number} usual @returns {Explanation | null} */
-  const explanation = (given, usual) => (textIn(given) || taskIn(given).goal ? { text: textIn(given), change: changeNumber(given.change) || usual, ...taskIn(given) } : null);
+/** @param {Record<string, any>} values those of `STEP_FIELDS` @returns {Step} */
+export function stepFrom({ link, lead, question, figure: named, figure = FIGURE, result = figure, answer, shows, guesses, changes, texts, take, notes, intro, why, fix, ...numbers }) {
+  const existing = (/** @type {number} */ change) => Math.min(change, changes.length);
+  const [bet, proof] = [numbers.bet, Math.max(numbers.bet, numbers.proof)].map(existing);
+  /** @param {Explanation} page @param {number} usual @returns {Explanation | null} */
+  const explanation = ({ text, change, task, goal, limit }, usual) =>
+    (text || (task && goal) ? { text, change: existing(change) || usual, ...(task && { task, ...(goal && { goal }), ...(limit && { limit }) }) } : null);
   return {
-    intros: textIn(intro) ? [{ title: textIn(intro.title), text: textIn(intro) }] : [],
-    why: explanation(why, changeNumber(proof, changeNumber(bet))),
+    link, lead, question, figure, result, answer, shows, guesses, take, notes, bet, proof,
+    intros: intro.text ? [intro] : [],
+    why: explanation(why, proof),
     fix: explanation(fix, changes.length),
-    link, lead, question, figure, result, answer, shows, guesses, take,
-    bet: changeNumber(bet),
-    proof: changeNumber(proof, changeNumber(bet)),
-    // Older files may have this field with any value.
-    notes: [notes].flat().filter((note) => typeof note === 'string'),
     panels: named && !shows ? panelsOf(named) : [],
     changes: changes.map((/** @type {any} */ change, /** @type {number} */ at) => changeOf(change, texts[at])),
   };
@@ -153,7 +140,7 @@ export async function courseOf({ lesson, own }, lang) {
   if (lesson === OWN) return written(own, OWN);
   if (lesson.endsWith('.json')) return hostedCourse(lesson);
   const known = (await courses(lang)).get(lesson);
-  if (!known) throw new Unreadable([{ where: 'lesson', code: 'unknown', given: lesson }]);
+  if (!known) throw new Unreadable([{ code: 'unknown', given: lesson }]);
   return known;
 }
 
@@ -162,51 +149,40 @@ const hosted = new Map();
 
 /** @param {string} name a file beside the page */
 async function hostedCourse(name) {
-  const course = hosted.get(name) ?? written(await textOf(name), name);
+  const course = hosted.get(name) ?? fromFile(await bytesOf(name), name);
   hosted.set(name, course);
   return course;
 }
 
 /** @param {string} name */
-async function textOf(name) {
+async function bytesOf(name) {
   // Only from the page's own folder: another address could be anybody's.
   const isHere = /^[\w-][\w.-]*\.json$/.test(name);
   const answer = isHere ? await fetch(new URL(name, document.baseURI)).catch(() => null) : null;
-  if (!answer?.ok) throw new Unreadable([{ where: 'lesson', code: isHere ? 'missing' : 'elsewhere', given: name }]);
-  return answer.text();
+  if (!answer?.ok) throw new Unreadable([{ code: isHere ? 'missing' : 'elsewhere', given: name }]);
+  return new Uint8Array(await answer.arrayBuffer());
 }
 
-/** A lesson from the text of its author; what is wrong with it is thrown all at once. @param {string} text @param {string} name @returns {Course} */
-export function written(text, name) {
-  /** @type {any} */
+/** The same as `written`, for a file in any encoding that is read. @param {Uint8Array} bytes @param {string} name */
+export function fromFile(bytes, name) {
+  const { text, issues } = decode(bytes);
+  return written(text, name, issues);
+}
+
+/**
+ * A lesson from the text of its author. If it has an error, all its issues are thrown at once.
+ * @param {string} text @param {string} name @param {import('./issues.js').Issue[]} [earlier] the issues of decoding it @returns {Course}
+ */
+export function written(text, name, earlier = []) {
+  /** @type {unknown} */
   let given;
   try {
     given = JSON.parse(text);
   } catch {
-    throw new Unreadable([{ where: 'lesson', code: 'not-json', given: text.slice(0, 40) }]);
+    throw new Unreadable([...earlier, jsonIssue(text)]);
   }
-  const wrong = flaws(given);
-  if (wrong.length > 0) throw new Unreadable(wrong);
-  return { name, title: given.title ?? '', steps: given.steps.map(stepOf), text: JSON.stringify(given) };
-}
-
-/** What is wrong with a lesson, each with where it stands. @param {any} given @returns {Wrong[]} */
-export function flaws(given) {
-  if (!Array.isArray(given?.steps) || given.steps.length === 0) return [{ where: 'steps', code: 'no-steps', given: '' }];
-  if (given.steps.length > MOST) return [{ where: 'steps', code: 'too-many', given: String(MOST) }];
-  const isText = (/** @type {unknown} */ value) => value === undefined || typeof value === 'string';
-  const areTexts = (/** @type {unknown} */ value) => value === undefined || (Array.isArray(value) && value.every((one) => typeof one === 'string'));
-  return [
-    ...(isText(given.title) ? [] : [{ where: 'title', code: 'not-text', given: '' }]),
-    ...given.steps.flatMap((/** @type {any} */ step, /** @type {number} */ at) => {
-      const bad = (/** @type {string} */ field, /** @type {string} */ code) => ({ where: `${at + 1}.${field}`, code, given: String(step?.[field] ?? '').slice(0, 40) });
-      if (typeof step !== 'object' || step === null) return [{ where: String(at + 1), code: 'not-a-step', given: '' }];
-      return [
-        ...(typeof step.question === 'string' && step.question.trim() !== '' ? [] : [bad('question', 'no-question')]),
-        ...(typeof step.link === 'string' && /^#?v1:/.test(step.link) ? [] : [bad('link', 'not-a-link')]),
-        ...['lead', 'figure', 'result', 'answer', 'shows', 'take'].filter((field) => !isText(step[field])).map((field) => bad(field, 'not-text')),
-        ...['guesses', 'changes', 'texts'].filter((field) => !areTexts(step[field])).map((field) => bad(field, 'not-texts')),
-      ];
-    }),
-  ];
+  const { title, steps, issues } = readLesson(given);
+  const all = [...earlier, ...issues];
+  if (all.some(({ isWarning }) => !isWarning)) throw new Unreadable(all);
+  return { name, title, steps: steps.map(stepFrom), text: JSON.stringify(given), warnings: all };
 }

@@ -71,6 +71,13 @@ export const GOALS = {
 export const conditionsOf = (goals) =>
   goals.flatMap((one) => ('goal' in one ? GOALS[one.goal].conditions(one) : [one]));
 
+/** @param {Named} named @param {Report} report @param {number} unmet its first such condition, or -1 @param {import('../base/words.js').Words} words */
+export function goalSentence(named, report, unmet, words) {
+  const { share = 0, limit = 0, ...counts } = GOALS[named.goal].values(report, named);
+  const shares = { share: words.share(share ?? 0), limit: words.share(limit ?? 0) };
+  return words.text(`lesson.goal.${named.goal}.${['met', 'unmet', 'partly'][unmet + 1]}`, { ...counts, ...shares });
+}
+
 /** The goal that a step's chart suggests. @param {Report} report @param {string} path the value that the step asks about */
 export function suggestedGoal({ settings: { panel, topics } }, path) {
   if (path.startsWith('consumers.idle') || (panel === 'consumers' && topics === 1)) return 'no-idle';

@@ -17,14 +17,14 @@ import { adopt, el, patch, setAttribute } from '../ui/dom.js';
 import { Attempts } from './attempts.js';
 import { header, presenterBar } from './bars.js';
 import { metaContent, publicAddress } from './code.js';
-import { NEW, PUZZLES, Unreadable, courseOf, courses } from './course.js';
+import { NEW, PUZZLES, courseOf, courses } from './course.js';
 import { replaceDraft } from './draft.js';
 import { Guesses, SHOWN, SOLVED, taskOf } from './guesses.js';
 import { Handout } from './handout.js';
+import { Unreadable } from './issues.js';
 import { backward, forward, lastPage } from './moves.js';
 import { recap, refusal } from './pages.js';
 import { ASKING, START, guessIn, guessed, linkOf, placeIn } from './place.js';
-import { isSolved } from './puzzle.js';
 import { outcome, question } from './question.js';
 import { MAX_SENT } from './queues.js';
 import { Remote } from './remote.js';
@@ -143,8 +143,9 @@ export class Lesson {
     return this.step?.puzzle ? this.#guesses.get(step) === SOLVED : Boolean(this.#attempt?.isSolved) && this.#guesses.get(taskOf(step)) === SOLVED;
   }
 
-  /** Whether the student has begun the open task, and not solved it yet. */
+  /** Whether the student has begun the open task or puzzle, and not solved it yet. */
   get isMidTask() {
+    if (this.step?.puzzle) return this.#guesses.entered.has(this.#place.step) && !this.#shown?.isPuzzleSolved;
     return this.#attempt?.isSolved === false && this.#place.values !== '';
   }
 
@@ -202,7 +203,7 @@ export class Lesson {
     this.roomPart = room?.partAt(place, root) ?? null;
     const engine = (this.engine = { words, moreStates: this.roomPart?.moreStates, choices: offered, offers: this.#session.speech.offers, evaluate: (link) => this.evaluate(link), describe: (link) => this.#describe(link) });
     const theme = ['light', 'dark'].find((id) => id === valueOf(asked, 'theme')) ?? 'auto';
-    for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents, 'data-numbered': place.presents || place.inRoom }))
+    for (const [name, value] of Object.entries({ lang: words.lang, 'data-dark': theme === 'auto' ? isDark() : theme === 'dark', 'data-whole': this.#isWhole, 'data-presents': place.presents, 'data-numbered': (place.presents || place.inRoom) && !this.roomPart?.isLive }))
       setAttribute(this.element, name, value);
     this.#scale();
     try {
@@ -240,16 +241,15 @@ export class Lesson {
     place.change = current?.change ?? 0;
     // A link may leave out what its step has anyway; whoever is handed this one may know no lessons.
     this.#context.store.dispatch({ type: 'lesson', link: linkOf(place, current?.scenario ?? start, asked) });
-    if (shown.value.value === undefined) throw new Unreadable([{ where: `${place.step}.figure`, code: 'no-figure', given: step.figure }]);
-    if (guess) this.#guesses.set(place.step, guess);
+    if (guess && !step.puzzle) this.#guesses.set(place.step, guess);
     if (place.values) this.#guesses.values.set(place.step, place.values);
     if (shown.intro && !this.#showsJoin) this.#introduced.add(step.intros[shown.intros.indexOf(shown.intro)]);
     const position = { isFirst: place.step === course.route[0], isLast: place.step === course.route.at(-1) };
-    if (step.puzzle && isSolved(step.puzzle, reports[0], start, step.link)) this.#guesses.set(place.step, SOLVED);
+    if (shown.isPuzzleSolved && !this.#guesses.get(place.step)) this.#guesses.set(place.step, shown.showsSolution ? SHOWN : SOLVED);
     if (attempt?.isSolved && !this.#guesses.get(taskOf(place.step))) this.#guesses.set(taskOf(place.step), place.page === 'task' ? SOLVED : SHOWN);
     if (current && attempt?.task.lowered && place.values === this.#lowered) current.headline = [...current.headline, ` ${attempt.task.lowered}`];
     const begun = step.puzzle && this.evaluate(step.link);
-    const render = (/** @type {Evaluated} */ adapted) => question({ ...adapted, ...position, words, sends: step.sends });
+    const render = (/** @type {Evaluated} */ adapted) => question({ ...adapted, ...position, words, sends: step.sends, isSlide: place.presents });
     const parts = begun
       ? this.#attempts.parts({ ...now, ...position, step, link: start, report: reports[0], begun, marks: this.#describe(shown.answer.link).marks })
       : this.roomPart?.adapt(shown, now, render) ?? render(shown);
@@ -301,9 +301,9 @@ export class Lesson {
   #describe(link) {
     this.#session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
     const [view, { language }] = [/** @type {import('../base/engine.js').View} */ (this.#session.view), this.#session.speech];
-    const { sentence: { lead, rest }, charts } = view.say(language);
+    const { sentence: { lead, rest }, charts, issues } = view.say(language);
     const { sign, marks } = view.caption(language);
-    return { lead, rest, sign, marks, hasChart: charts.length > 0 };
+    return { lead, rest, sign, marks, hasChart: charts.length > 0, issues: issues.map(({ text }) => text) };
   }
 
   /** @param {ComposerClass} Composer @param {Open} now @param {string} theme */
@@ -343,7 +343,7 @@ export class Lesson {
     this.#movesFocus = movesFocus;
     if (!step || !this.engine) return this.#change(place, 'v1:');
     if (guessIn(step, place) !== null && place.page !== 'solution') place.values ||= this.#guesses.values.get(place.step) ?? '';
-    const shown = place.step === this.#place.step ? this.#shown : null;
+    const shown = place.step === this.#place.step && !this.#shown?.showsSolution ? this.#shown : null;
     const scenario = shown?.states.find(({ change }) => change > 0 && change === place.change)?.scenario ?? shown?.start ?? 'v1:';
     const { current, start } = evaluateStep(step, linkOf(place, scenario, ''), this.engine);
     const entered = shown ? undefined : this.#guesses.entered.get(place.step);
@@ -362,7 +362,7 @@ export class Lesson {
   /** Another setting of a puzzle. Changes in quick succession make one history entry. @param {string} scenario */
   try(scenario) {
     this.#guesses.entered.set(this.#place.step, scenario);
-    this.#change(this.#place, scenario, 'lesson.setting');
+    this.#change({ ...this.#place, ...(this.#shown?.showsSolution && ASKING) }, scenario, 'lesson.setting');
   }
 
   /** Keeps the text of a lesson that is being written. @param {string} own */

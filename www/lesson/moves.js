@@ -14,14 +14,15 @@ const toState = (state) =>
 /** @param {Step} step @param {Evaluated} shown @returns {Move} */
 export function forward(step, shown) {
   const { intro, intros, current } = shown;
+  if (step.puzzle) return shown.isPuzzleSolved || shown.showsSolution ? null : { page: 'solution' };
   if (intro) return { page: intros[intros.indexOf(intro) + 1]?.page ?? '' };
   if (!current) return guessed(step, shown.guess ?? 0);
   return toState(nextOnPath(shown));
 }
 
 /** @param {Step} step @param {Evaluated} shown @param {boolean} hasIntro whether the step is the first with its introduction @returns {Move} */
-export function backward(step, { intro, intros, current, path, answer, guess }, hasIntro) {
-  if (step.puzzle) return null;
+export function backward(step, { intro, intros, current, path, answer, guess, showsSolution }, hasIntro) {
+  if (step.puzzle) return showsSolution ? ASKING : null;
   if (current && !path.includes(current)) return toState(answer);
   if (guess !== null) return (current && toState(path[path.indexOf(current) - 1])) ?? ASKING;
   const previous = intro ? intros[intros.indexOf(intro) - 1] : hasIntro && intros.at(-1);

@@ -5,7 +5,7 @@ import { linkField, topicOf, valueOf } from '../base/fields.js';
 import { settingOf } from '../base/settings.js';
 import { figure, filled } from './asked.js';
 import { GOALS } from './goals.js';
-import { isMet } from './puzzle.js';
+import { moveOf, taskFrom } from './task.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('./course.js').Step} Step */
@@ -40,46 +40,37 @@ export function ownTask(step, { links, reports }, engine) {
   if (before.value === after.value) return 'noTask';
 
   const named = { goal: fix.goal ?? '', limit: fix.limit, topic: topicOf(field) === 'b' ? 'b' : 'a' };
-  const judged = fix.goal ? byGoal(named, start, words) : byValue(step.figure, field, after.value, start, fixed);
+  const judged = fix.goal ? byGoal(named, start) : byValue(step.figure, field, after.value, start, fixed);
   if (!judged) return 'noGoal';
-  const link = `${links[0]}&${linkField(field, before.value)}${judged.fields ?? ''}`;
-  const holds = (/** @type {string} */ tried) => {
-    const report = evaluate(tried);
-    return judged.goals.every((goal) => isMet(goal, report, tried, link, [], evaluate));
-  };
-  if (fix.goal && holds(link)) return 'alreadyMet';
-  if (fix.goal && !holds(`${link}&${linkField(field, after.value)}`)) return 'notReached';
 
   const [name, { max }, nameOf] = [field.replace(/.*\./, ''), CONTROLS[field], before.name ?? String];
   const options = max ? [] : [...(ALTERNATIVES[name] ?? start.settings.columns), before.value, after.value];
   const of = [...new Map(options.map((value) => [nameOf(value), value])).values()];
   const control = of.map(nameOf).join('').length <= MAX_CHIPS_LENGTH ? /** @type {const} */ ('chips') : undefined;
-  const text = filled(fix.text, start, fixed, words);
-  return {
+  const task = taskFrom({
     ...judged,
-    link,
+    link: `${links[0]}&${linkField(field, before.value)}${judged.fields ?? ''}`,
     settings: [{ name, fields: [field], candidates: [after.value], ...(max ? { from: 1, to: max } : { of, control }) }],
     question: filled(fix.task, start, fixed, words),
     labels: [before.caption],
-    nameOf,
-    solved: (value) => (value === after.value || !text ? text : `${words.text('lesson.task.other')} ${text}`),
-  };
+    options: Object.fromEntries(of.map((value) => [value, nameOf(value)])),
+    solved: filled(fix.text, start, fixed, words),
+    solvedBy: after.value,
+  });
+  const solves = (/** @type {string[]} */ values) => moveOf(task, task.link, values, evaluate).unmet < 0;
+  if (fix.goal && solves([])) return 'alreadyMet';
+  return fix.goal && !solves([after.value]) ? 'notReached' : task;
 }
 
-/** `fields` open a chart that shows the goal. @typedef {Pick<Task, 'goals' | 'describe' | 'shows'> & {fields?: string}} Judged */
+/** `fields` open a chart that shows the goal. @typedef {Pick<import('./task.js').Description, 'goals' | 'shows'> & {fields?: string}} Judged */
 
-/** `null` for an unknown goal, or a load goal without a limit. @param {import('./goals.js').Named} named @param {Report} start @param {Engine['words']} words @returns {Judged | null} */
-function byGoal(named, start, words) {
+/** `null` for an unknown goal, or a load goal without a limit. @param {import('./goals.js').Named} named @param {Report} start @returns {Judged | null} */
+function byGoal(named, start) {
   if (!Object.hasOwn(GOALS, named.goal) || (named.goal === 'load' && !named.limit)) return null;
-  const { panels, conditions, values } = GOALS[named.goal];
+  const { panels } = GOALS[named.goal];
   const panel = panels.includes(start.settings.panel) ? '' : `&panel=${panels[0]}`;
   const topic = named.goal === 'load' && start.settings.topics > 1 ? `&load.of=${named.topic}` : '';
-  const describe = (/** @type {Report} */ report, /** @type {number} */ unmet) => {
-    const { share = 0, limit = 0, ...counts } = values(report, named);
-    const shares = { share: words.share(share ?? 0), limit: words.share(limit ?? 0) };
-    return words.text(`lesson.goal.${named.goal}.${['met', 'unmet', 'partly'][unmet + 1]}`, { ...counts, ...shares });
-  };
-  return { goals: conditions(named), describe, fields: panel + topic, shows: '' };
+  return { goals: [named], fields: panel + topic, shows: '' };
 }
 
 /** A task without a goal is solved by the fix's value, or by one with the same result. @param {string} path @param {string} field @param {string} value @param {Report} start @param {Report} fixed @returns {Judged} */

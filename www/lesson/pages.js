@@ -4,6 +4,7 @@ import { shortAddress } from '../share/address.js';
 import { el, sign } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { button } from './button.js';
+import { issueText } from './issues.js';
 import { explanation, marked } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
@@ -12,6 +13,9 @@ import { explanation, marked } from './prose.js';
 
 /** A longer address is one to copy or scan, so it is set smaller. */
 const SHORT_ADDRESS = 60;
+
+/** A slide has room for so many rules in one column. */
+const SHORT_RECAP = 7;
 
 /** The student's choice; none if the question was skipped. @param {Outcome} step */
 const choiceOf = ({ guess, choices }) => (guess ? choices[guess - 1] : undefined);
@@ -65,16 +69,14 @@ export function recap(words, steps, { isPage, isPersonal }) {
     { class: 'end' },
     el('h2', { tabindex: -1 }, words.text('lesson.done')),
     result && el('p', { class: 'score' }, result),
-    el('ol', {}, ...items),
+    el('ol', { 'data-long': items.length > SHORT_RECAP }, ...items),
     el('div', { class: 'ways' }, ...actions),
   );
 }
 
-/** @param {import('./course.js').Wrong[]} errors @param {Words} words */
-export function refusal(errors, words) {
-  const items = errors.map(({ where, code, given }) =>
-    el('li', {}, el('b', {}, where), ': ', words.text(`lesson.bad.${code}`, { given })),
-  );
+/** @param {import('./issues.js').Issue[]} issues @param {Words} words */
+export function refusal(issues, words) {
+  const items = issues.map((issue) => el('li', {}, issueText(issue, words.lang)));
   const heading = el('h2', { tabindex: -1 }, words.text('lesson.bad'));
   return el('section', { role: 'alert' }, heading, el('ul', {}, ...items));
 }

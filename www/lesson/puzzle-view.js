@@ -20,18 +20,18 @@ import { best, changes, isMet, isSolved, valueIn } from './puzzle.js';
  * @property {string} link as it is now
  * @property {Report} report
  * @property {Report} begun the report of the start
- * @property {import('../base/engine.js').Offers} offers
  * @property {import('../pkg/copartition.js').LegendEntry[]} marks the legend, if the chart has none of its own
  * @property {Try[]} tries
  * @property {string} solution the hint or a solution in words, where it was asked for
  */
 /** @typedef {Open & {changed: Setting[], isDone: boolean}} Attempt */
 
-/** What a value is called. @param {Setting} setting @param {string} value @param {Pick<Open, 'words' | 'offers'>} now */
-function called({ name }, value, { words, offers }) {
-  if (name === 'client') return offers.title(value);
-  if (name === 'assignor') return offers.assignorNames.get(value)?.title ?? value;
-  return name === 'format' ? words.text(`format.${value}`) : value;
+/** What a value is called. @param {Setting} setting @param {string} value @param {Pick<Open, 'words' | 'step'>} now */
+function called({ name }, value, { words, step: { puzzle } }) {
+  return (
+    new Map(Object.entries(puzzle.options ?? {})).get(value) ??
+    (name === 'format' ? words.text(`format.${value}`) : value)
+  );
 }
 
 /** @param {Open} now @returns {import('./stage.js').Parts} */
@@ -132,18 +132,19 @@ function scale(tries, target, report, words) {
   return el('div', { class: 'tries' }, heading, el('ol', {}, goalMark, ...marks));
 }
 
-/** A solution in words: the stored one, or the best of all that a single change can do. @param {Pick<Open, 'words' | 'step' | 'offers'>} now @param {import('./puzzle.js').Work} work */
-export function solved({ words, step: { puzzle, link }, offers }, work) {
+/** A solution in words: the stored one, or the best of all that a single change can do. @param {Pick<Open, 'words' | 'step'>} now @param {import('./puzzle.js').Work} work */
+export function solved(now, work) {
+  const [{ words }, { puzzle, link }] = [now, now.step];
   const stored = puzzle.solution?.map((value, index) => {
     const setting = puzzle.settings[index];
-    return `${puzzle.names[setting.name]}: ${called(setting, value, { words, offers })}`;
+    return `${puzzle.names[setting.name]}: ${called(setting, value, now)}`;
   });
   if (stored) return words.text('lesson.puzzle.several', { settings: stored.join('; ') });
   const found = best(puzzle, link, work);
   if (!found) return words.text('lesson.puzzle.none');
   const named = {
     name: puzzle.names[found.setting.name],
-    value: called(found.setting, found.value, { words, offers }),
+    value: called(found.setting, found.value, now),
   };
   return found.figure === null
     ? words.text('lesson.puzzle.one', named)

@@ -31,7 +31,7 @@ import { scenarioIn } from './place.js';
  * @property {string[]} [candidates] the only values for the solver to try
  */
 /**
- * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], rejections?: string[]}} Puzzle
+ * @typedef {{goals: Goal[], most: number, settings: Setting[], says: string[], unmet?: string[], names: Record<string, string>, options?: Record<string, string>, why: Record<string, string>, formerRows?: string, hint: string, solution?: string[], rejections?: string[]}} Puzzle
  * `solution` has each setting's value, if it takes several changes. `rejections` say why a move that breaks a goal is no solution.
  * `unmet` replaces a goal's text until it is met. `why` explains a solution, by the name of its setting. `formerRows` are the keys in released links, which the puzzle's own replace.
  */
@@ -95,6 +95,10 @@ export function best(puzzle, start, work) {
   }
   return found;
 }
+
+/** The link of a puzzle's solution; empty if it has none. @param {Puzzle} puzzle @param {string} start @param {Work} work */
+export const solutionOf = (puzzle, start, work) =>
+  puzzle.solution?.reduce((link, value, index) => changed(link, puzzle.settings[index], value), start) ?? best(puzzle, start, work)?.link ?? '';
 
 /** @param {Setting} setting @param {string} value */
 export function accepts({ from, to = Infinity, of }, value) {

@@ -8,7 +8,7 @@ import { followedRecords } from './followed.js';
 import { explanation, marked } from './prose.js';
 import { nextOnPath } from './states.js';
 
-/** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean, sends?: string}} Now */
+/** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean, isSlide: boolean, sends?: string}} Now */
 
 /** The number of colours that choices have in a room. */
 const COLORS = 4;
@@ -26,12 +26,13 @@ export function question(now) {
     el('p', { class: 'lead', 'data-outdated': isOutdated }, now.lead),
     el('h2', { tabindex: -1 }, now.question),
   ];
+  const options = told ? [] : [answerChoices(now)];
   return {
     prompt: told
       ? [el('p', { class: 'lead rule' }, now.rule || now.question), told]
-      : [el('div', { class: 'ask' }, ...ask), found(now)],
+      : [el('div', { class: 'ask' }, ...ask), found(now), ...(now.isSlide ? options : [])],
     outcome: outcome(now),
-    controls: told ? [] : [answerChoices(now)],
+    controls: now.isSlide ? [] : options,
     navigation: navigation(now),
     cycle: current?.cycle,
     records: now.records,

@@ -1,6 +1,6 @@
 // A shorter lesson: the steps that `lesson.steps` selects. Links and saved guesses keep the numbers of the full lesson.
 
-import { Unreadable } from './course.js';
+import { Unreadable } from './issues.js';
 
 /** @typedef {import('./course.js').Course} Course */
 /** `route` has the numbers of its steps, in the order in which they are shown. @typedef {Course & {route: number[]}} Selection */
@@ -10,7 +10,7 @@ export function selected(course, steps) {
   if (steps === '') return { ...course, route: course.steps.map((_, index) => index + 1) };
   const route = [...new Set(steps.split(',').map(Number))];
   if (!route.every((number) => course.steps[number - 1]))
-    throw new Unreadable([{ where: 'lesson.steps', code: 'no-such-step', given: steps.slice(0, 40) }]);
+    throw new Unreadable([{ field: 'lesson.steps', code: 'no-such-step', given: steps.slice(0, 40) }]);
   const schedule = course.schedules?.find((one) => one.steps === steps);
   return { ...course, route, title: schedule?.title ?? course.subject ?? course.title };
 }

@@ -6,6 +6,7 @@ import { cycleLength, cycleSummary } from '../ui/cycle.js';
 import { figure, filled, guessesFor, isRight, told } from './asked.js';
 import { ownTask } from './own-task.js';
 import { TASK_PAGES, guessIn, placeIn, scenariosOf } from './place.js';
+import { isSolved, solutionOf } from './puzzle.js';
 import { sent } from './queues.js';
 import { attemptAt } from './task.js';
 import { completed, unsetText } from './unset.js';
@@ -17,7 +18,7 @@ import { overallPath, valueAt } from './values.js';
 /**
  * @typedef {object} Engine
  * @property {(link: string) => Report} evaluate
- * @property {(link: string) => {lead: Text, rest: Text, sign: string, hasChart: boolean}} describe
+ * @property {(link: string) => {lead: Text, rest: Text, sign: string, hasChart: boolean, issues: string[]}} describe
  * @property {import('../base/words.js').Words} words
  * @property {import('../base/engine.js').Offers} offers
  * @property {import('../base/engine.js').Choices} choices
@@ -55,11 +56,13 @@ export function evaluateStep(step, link, engine) {
   const { words } = engine;
   const place = placeIn(link);
   const [guess, named] = [guessIn(step, place), Math.min(place.change, step.changes.length)];
-  const scenarios = scenariosOf(step, link, guess !== null && named === 0 ? step.proof : named);
+  const solution = step.puzzle && place.page === 'solution' && solutionOf(step.puzzle, step.link, engine.evaluate);
+  const scenarios = scenariosOf(step, solution || link, guess !== null && named === 0 ? step.proof : named);
   const { links, reports, unset } = completed(step, scenarios, engine.evaluate);
   const fill = (/** @type {string} */ text, after = reports[step.bet]) => filled(text, reports[0], after, words);
   const value = figure(reports[step.bet], step.figure);
-  const choices = step.puzzle ? [] : choicesOf(step, { value, fill, asked: links[step.bet] }, engine);
+  const choices =
+    step.puzzle || value.value === undefined ? [] : choicesOf(step, { value, fill, asked: links[step.bet] }, engine);
 
   /** @param {number} change @returns {State} */
   const stateOf = (change) => ({
@@ -95,13 +98,20 @@ export function evaluateStep(step, link, engine) {
     ? [...explained.filter(({ page }) => page === 'why'), ...TASK_PAGES.map((page) => ({ ...attempted, page }))]
     : explained;
   const more = engine.moreStates?.(step, { links, answer, place }, engine) ?? [];
+  const passed = step.passesRoom ? more.slice(0, 1) : [];
   /** @type {State[]} */
-  const path = [...(tried ? [tried.state] : []), answer, ...(pages.length > 0 ? pages : others), ...more.slice(1)];
+  const path = [
+    ...(tried ? [tried.state] : []),
+    answer,
+    ...passed,
+    ...(pages.length > 0 ? pages : others),
+    ...more.slice(1),
+  ];
   const paged = [...new Set([...path, ...explained])];
   const states = [
     ...paged,
     ...others.filter(({ change }) => paged.every((state) => state.change !== change)),
-    ...more.slice(0, 1),
+    ...more.slice(passed.length, 1),
   ];
   const intros = step.intros.map(({ title, text }, index) => ({
     page: `intro${index > 0 ? index + 1 : ''}`,
@@ -127,6 +137,9 @@ export function evaluateStep(step, link, engine) {
     /** Why a lesson file's task is shown as a plain fix. */
     obstacle,
     attempt,
+    /** Whether a puzzle is solved, and whether that is by the solution's page. */
+    isPuzzleSolved: step.puzzle !== undefined && isSolved(step.puzzle, reports[0], scenarios[0], step.link),
+    showsSolution: Boolean(solution),
     records: current === answer ? records : null,
     intro: guess === null ? intros.find(({ page }) => page === place.page || place.page === 'start') : undefined,
     /** The states that every way of advancing walks through. `states` continues with the optional ones. */

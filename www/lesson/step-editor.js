@@ -6,8 +6,9 @@ import { fromFragment } from '../base/link.js';
 import { changedFields, settingOf, settingsText } from '../base/settings.js';
 import { el, exactField, setAttribute, setText } from '../ui/dom.js';
 import { figure, told } from './asked.js';
-import { flaws, stepOf, taskIn, textIn } from './course.js';
+import { stepOf } from './course.js';
 import { FormField, action } from './form-field.js';
+import { readStep, textIn } from './format.js';
 import { evaluateStep } from './states.js';
 import { TaskEditor } from './task-editor.js';
 import { assumedClients, placeholder, unsetText } from './unset.js';
@@ -197,10 +198,9 @@ export class StepEditor {
     );
   }
 
-  /** The step as learners will get it. While a field is malformed, only its scenario counts. */
+  /** The step as learners will get it. */
   #work() {
-    const isReadable = flaws({ steps: [this.#step] }).every(({ code }) => code === 'no-question');
-    const step = stepOf(isReadable ? this.#step : { link: this.#step.link });
+    const step = stepOf(this.#step);
     const evaluated = evaluateStep(step, 'v1:', this.#tools());
     const unset = [...new Set([...evaluated.unset, ...assumedClients(step, evaluated.reports[0])])];
     return { step, ...evaluated, unset };
@@ -224,7 +224,6 @@ export class StepEditor {
     const { words, choices, describe } = tools;
     const hasResult = value.value !== undefined && value.of !== 0 && describe(concealed).hasChart;
     if (step.panels.length > 0 && valueAt(step.figure) && !hasResult) return words.text('lesson.make.noChart');
-    if (value.value === undefined) return words.text('lesson.bad.no-figure', { given: step.figure });
     const settings = unsetText(unset, { ...tools, report: shown }, choices);
     return settings && words.text('lesson.make.unset', { settings });
   }
@@ -289,11 +288,12 @@ export class StepEditor {
     setText(this.#accept, say('accept'));
     setText(this.#answer, issue || !answer ? '' : say('answer', { value: answer }));
     this.#showProof(evaluated);
-    const { goal, limit } = typeof step.fix === 'object' && step.fix ? step.fix : {};
-    this.#task.update(evaluated, { ...(typeof goal === 'string' && { goal, limit }), ...taskIn(step.fix) }, words);
+    const { task, goal, limit } = readStep(step).values.fix;
+    this.#task.update(evaluated, { task, goal: goal || undefined, limit }, words);
 
     for (const name of TEXTS) this.#fields[name].update(say(name), step[name] ?? '', issueOf(name));
-    const lacksCorrect = !issue && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);
+    const lacksCorrect =
+      !issue && choices.length > 0 && step.guesses?.length && !choices.some(({ isCorrect }) => isCorrect);
     const guessIssue = lacksCorrect ? say('noneCorrect', { value: answer || String(value.value) }) : '';
     for (const name of LISTS) {
       const text = [step[name] ?? []].flat().join('\n');

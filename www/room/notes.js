@@ -2,7 +2,7 @@
 
 import { el, patch, setText } from '../ui/dom.js';
 import { Connection, post } from './connection.js';
-import { COUNTS_STYLE, missingNames, progress, tally } from './counts.js';
+import { COUNTS_STYLE, bar, missingNames, progress, votesFor } from './counts.js';
 import { store, stored } from './storage.js';
 import { roomWords } from './words.js';
 
@@ -28,6 +28,18 @@ function nameButton(device, name, isHidden) {
   return element;
 }
 
+/** A bar for each option. @param {import('./protocol.js').Question} question @param {string[]} choices */
+function tally(question, choices) {
+  const counts = choices.map((_, index) => votesFor(question, [index + 1]));
+  const rows = counts.map((count, index) => {
+    const isRight = question.right.includes(index + 1);
+    const mark = isRight ? el('span', { role: 'img', 'aria-label': words.text('right') }, '✓ ') : '';
+    const votes = el('span', { class: 'room-votes' }, words.text('votes', { n: count }, count));
+    return el('li', {}, el('span', {}, mark, choices[index]), bar(count / Math.max(...counts, 1), isRight), votes);
+  });
+  return el('ul', { class: 'tally' }, ...rows);
+}
+
 function showLanguage() {
   document.documentElement.lang = words.lang;
   document.title = words.text('notes.title');
@@ -42,7 +54,7 @@ function pageNodes({ room, present, isFull }) {
   const counts =
     ['task', 'solution'].includes(page.place.page) || notes.choices.length === 0
       ? question && progress('solved', question.solved.length, present, words)
-      : question && [...progress('voted', votes, present, words), ...tally(question, notes.choices, words).slice(1)];
+      : question && [...progress('voted', votes, present, words), tally(question, notes.choices)];
   const isClosed = question?.state === 'closed';
   const names = keys.map(([device, name]) => nameButton(device, name, hidden.includes(device)));
   const usable = keys.flatMap(([device, name]) => (hidden.includes(device) ? [] : [name]));

@@ -43,14 +43,14 @@ export const attendeeView = (lesson) => ({
   isSolved: lesson.isSolvedAlone,
 });
 
-/** @param {Lesson} lesson @param {boolean} isJoining whether the join slide covers the page @returns {import('./slide-state.js').View} */
-export function slideView(lesson, isJoining) {
+/** @param {Lesson} lesson @returns {import('./slide-state.js').View} */
+export function slideView(lesson) {
   const { shown, step, place, engine } = lesson;
   const hasRoomTab = step?.room !== undefined && shown?.current && ['', 'room', 'room-solved'].includes(place.page);
   return {
     page: pageOf(lesson),
     notes: notesOf(lesson, roomWords(engine?.words.lang)),
-    dependsOnRoom: Boolean(isJoining || shown?.records || hasRoomTab),
+    showsKeys: Boolean(shown?.records || hasRoomTab),
   };
 }
 
@@ -61,7 +61,8 @@ function notesOf({ place, course, shown, step: open }, words) {
     const { subject, question, puzzle } = course?.steps[step - 1] ?? {};
     if (!course || !question) return words.text('page.recap');
     if (page === 'start') return words.text('page.start');
-    const kind = puzzle ? 'task' : (/^[a-z]+/.exec(page)?.[0] ?? (isRevealed ? 'answer' : 'question'));
+    const kind =
+      puzzle && page !== 'solution' ? 'task' : (/^[a-z]+/.exec(page)?.[0] ?? (isRevealed ? 'answer' : 'question'));
     const name = subject ?? question.replace(/\{[\w.]+\}/g, '…');
     return `${positionOf(course, step)}. ${name} · ${words.text(`page.${kind}`)}`;
   };

@@ -1,7 +1,7 @@
 // Adds the room's numbers to the slide: on the join slide, below a step's question, and in the recap.
 
-import { el, patch } from '../ui/dom.js';
-import { missingNames, progress, rightShare, tally } from './counts.js';
+import { el, patch, setText } from '../ui/dom.js';
+import { bar, missingNames, progress, rightShare, votesFor } from './counts.js';
 import { LESSON } from './keys.js';
 import { questionId } from './pages.js';
 import { keysOf } from './slide-state.js';
@@ -12,7 +12,11 @@ import { roomWords } from './words.js';
 
 /** @param {Element} holder @param {(Node | string)[]} nodes */
 const showIn = (holder, nodes) =>
-  patch(holder.querySelector('.room-count') ?? holder.appendChild(el('div', { class: 'room-count' })), nodes);
+  patch(
+    holder.querySelector('.room-count') ??
+      holder.insertBefore(el('div', { class: 'room-count' }), holder.querySelector('.choices')),
+    nodes,
+  );
 
 /** @param {Lesson} lesson @param {State} state */
 export function showCounts(lesson, state) {
@@ -25,24 +29,41 @@ export function showCounts(lesson, state) {
   else if (prompt && lesson.shown) showIn(prompt, stepCounts(lesson, state, words));
   for (const [index, item] of [...talk.querySelectorAll('.end li')].entries()) {
     const share = rightShare(state.saved.room.questions[questionId(course, course.route[index])]);
-    showIn(item, share === null ? [] : [words.text('rightVotes', { share: engine.words.share(share) })]);
+    showIn(
+      item,
+      share === null ? [] : [bar(share, true), words.text('rightVotes', { share: engine.words.share(share) })],
+    );
   }
 }
 
 /** @param {Lesson} lesson @param {State} state @param {import('../base/words.js').Words} words */
-function stepCounts({ course, place, step, shown }, state, words) {
+function stepCounts({ course, place, step, shown, stage }, state, words) {
   const [{ room }, { present }] = [state.saved, state];
   const question = course && room.questions[questionId(course, place.step)];
   if (!question || !shown || shown.intro) return [];
   const { current, attempt, records, choices } = shown;
   if (attempt || step?.puzzle) return progress('solved', question.solved.length, present, words);
+  if (choices.length === 0) return [];
   if (!current && question.state === 'closed') return [el('p', {}, words.text('askAgain'))];
   if (!current) return progress('voted', Object.keys(question.votes).length, present, words);
-  const texts = choices.map(({ text }) => text);
-  const votes = current.isAnswer ? tally(question, texts, words) : [];
+  const votes = current.isAnswer ? showVotes(stage.element, question, words) : [];
   if (!records || place.lesson !== LESSON) return votes;
   const label = [el('kbd', {}, 'N'), words.text(room.showsNames ? 'hideNames' : 'showNames')];
   const toggle = el('button', { type: 'button', class: 'quiet', 'data-do': 'names' }, ...label);
   const names = keysOf(state).flatMap(({ name, isHidden }) => (isHidden ? [] : [name]));
   return [...votes, ...progress('sentKeys', room.keys.length, present, words), ...missingNames(names, words), toggle];
+}
+
+/** Fills each option by its share of the votes. Returns the line above them. @param {Element} slide @param {import('./protocol.js').Question} question @param {import('../base/words.js').Words} words */
+function showVotes(slide, question, words) {
+  const m = Object.keys(question.votes).length;
+  if (m === 0) return [];
+  for (const option of /** @type {NodeListOf<HTMLElement>} */ (slide.querySelectorAll('[data-guess]'))) {
+    const n = votesFor(question, [Number(option.dataset.guess)]);
+    const label = option.querySelector('.room-votes') ?? option.appendChild(el('span', { class: 'room-votes' }));
+    setText(label, words.text('votes', { n }, n));
+    option.style.setProperty('--share', `${(100 * n) / m}%`);
+  }
+  const n = votesFor(question, question.right);
+  return [el('p', {}, words.text('wereRight', { n, m }, n))];
 }

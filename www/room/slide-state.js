@@ -8,7 +8,7 @@ import { emptyRoom } from './rules.js';
 /** @typedef {import('./protocol.js').PresenterAction} Action */
 /** @typedef {import('./protocol.js').Room} Room */
 /** What survives a reload: the room as last seen, and the devices that the server has yet to hide. @typedef {{room: Room, hiding: string[]}} Saved */
-/** What the slide has rendered. @typedef {{page: import('./protocol.js').Page, notes: import('./protocol.js').Notes, dependsOnRoom: boolean}} View */
+/** What the slide has rendered. @typedef {{page: import('./protocol.js').Page, notes: import('./protocol.js').Notes, showsKeys: boolean}} View */
 /**
  * @typedef {object} State
  * @property {Saved} saved
@@ -50,8 +50,8 @@ export function update(state, event) {
   const next = transition(state, event);
   const wanted = wantedActions(next);
   const changes = (/** @type {(state: State) => unknown} */ part) => !isEqual(part(state), part(next));
-  const isPageOutdated = next.view?.dependsOnRoom && changes((one) => [keysOf(one), one.role, one.joinAddress]);
-  const areCountsOutdated = event.type === 'rendered' || changes((one) => [one.saved, one.present, one.role]);
+  const isPageOutdated = changes((one) => [one.role, one.joinAddress]) || (next.view?.showsKeys && changes(keysOf));
+  const areCountsOutdated = event.type === 'rendered' || changes((one) => [one.saved, one.present]);
   return {
     state: { ...next, sent: wanted },
     actions: [...without(wanted, next.sent), ...requestedActions(next, event)],

@@ -95,8 +95,6 @@ export class Slide {
   }
 
   rendered() {
-    const { course, talk } = this.#lesson;
-    const isJoining = talk.querySelector('.join-slide') !== null;
-    if (course) this.#dispatch({ type: 'rendered', view: slideView(this.#lesson, isJoining) });
+    if (this.#lesson.course) this.#dispatch({ type: 'rendered', view: slideView(this.#lesson) });
   }
 }

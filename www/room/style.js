@@ -7,12 +7,14 @@ export const ROOM_STYLE = `
 .lesson[data-presents] .room-notice { z-index: 1; font-size: var(--text-input); }
 .lesson .room-count { margin-top: auto; }
 .lesson .room-count:empty { display: none; }
-.lesson .prompt:has(.room-tally) { gap: 10px; }
-.lesson .prompt:has(.room-tally) .lead, .lesson .room-count .room-option { display: none; }
 .lesson .room-count .quiet { margin-top: 4px; gap: 6px; font-size: var(--text-body); }
-.lesson .room-count:has(.room-tally) .room-dots { display: none; }
-.lesson .room-tally + p { margin-top: 8px; }
-.lesson .end .room-count { color: var(--cp-ink2); font-size: var(--text-label); }
+.lesson.frame .room-count:not(:empty) + .choices { margin-top: 0; }
+.lesson .room-count:has(.quiet) .room-dots { display: none; }
+.lesson .choices button:has(.room-votes) { background: linear-gradient(to right, color-mix(in srgb, currentColor 20%, transparent) var(--share), transparent 0) border-box; }
+.lesson .room-votes { flex: none; margin-inline-start: auto; padding-inline-start: 10px; color: var(--cp-ink); font-size: 16px; font-weight: 400; }
+.lesson .end .room-count:not(:empty) { display: flex; flex-direction: column; gap: 2px; width: 10em; margin: 0 0 0 16px; color: var(--cp-ink2); font-size: 0.8em; }
+.lesson .end [data-long] .room-count:not(:empty) { width: 6.5em; margin-inline-start: 8px; }
+.lesson .end .room-bar { flex: none; height: 0.9em; border-radius: 3px; background: var(--cp-sunken); }
 .lesson[data-presents] .queues [data-device] { pointer-events: auto; cursor: pointer; }
 .lesson .room-missing { color: var(--cp-ink2); font-size: var(--text-body); }
 `;

@@ -1,12 +1,12 @@
 // The room's messages. They are apart from the page's, so that a lesson without a room loads none of them.
 
-import { Words } from '../base/words.js';
+import { bilingual } from '../base/words.js';
 
-/** English, then Indonesian. @type {Record<string, [string | {one: string, other: string}, string]>} */
-const MESSAGES = {
+export const roomWords = bilingual({
   joined: ['{n} joined', '{n} bergabung'],
   voted: ['{n} of {m} have voted', '{n} dari {m} sudah memilih'],
   votes: [{ one: '{n} vote', other: '{n} votes' }, '{n} suara'],
+  wereRight: [{ one: '{n} of {m} was right', other: '{n} of {m} were right' }, '{n} dari {m} benar'],
   solved: ['{n} of {m} have solved it', '{n} dari {m} sudah berhasil'],
   sentKeys: ['{n} of {m} sent a key', '{n} dari {m} mengirim key'],
   right: ['right', 'benar'],
@@ -97,12 +97,4 @@ const MESSAGES = {
     'The code is used up. Press Enter in the terminal for a new one.',
     'Kode sudah tidak berlaku. Tekan Enter di terminal untuk kode baru.',
   ],
-};
-
-const [en, id] = ['en', 'id'].map((lang, index) => {
-  const entries = Object.entries(MESSAGES).map(([name, texts]) => [name, texts[index]]);
-  return new Words(lang, JSON.stringify(Object.fromEntries(entries)));
 });
-
-/** @param {string} [lang] */
-export const roomWords = (lang) => (lang === 'id' ? id : en);

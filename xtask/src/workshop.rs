@@ -2,6 +2,7 @@
 
 use std::env;
 use std::fs;
+use std::process::Stdio;
 
 use crate::build::{self, Build};
 use crate::needs::{self, NODE, WASM_TARGET};
@@ -18,24 +19,24 @@ const QUICK_STAMP: &str = "dist/site/.quick";
 pub fn run(options: &[&str]) -> Result {
     needs::require(&[NODE])?;
     tools::packages()?;
-    // A mistake in the options is reported before the build.
-    server(&[options, &["--check"]].concat())?;
     if options.iter().any(|option| ["--help", "-h", "--check"].contains(option)) {
-        return Ok(());
+        return server(options, Stdio::inherit());
     }
+    // An error is reported before the build, and the warnings after it.
+    server(&[options, &["--check"]].concat(), Stdio::null())?;
     if ![dist::STAMP, QUICK_STAMP].into_iter().any(is_up_to_date) {
         needs::require(&[WASM_TARGET])?;
         build::site(Build::Quick)?;
         dist::bundle(Build::Quick)?;
         fs::write(root().join(QUICK_STAMP), "")?;
     }
-    server(options)
+    server(options, Stdio::inherit())
 }
 
-fn server(options: &[&str]) -> Result {
+fn server(options: &[&str], stdout: Stdio) -> Result {
     let mut node = command(tools::node()?);
     // The path of a lesson file is relative to the caller's folder.
-    node.current_dir(env::current_dir()?).arg(root().join("workshop/main.mjs")).args(options);
+    node.current_dir(env::current_dir()?).arg(root().join("workshop/main.mjs")).args(options).stdout(stdout);
     if node.status()?.success() { Ok(()) } else { Err("the workshop is not being served".into()) }
 }
 

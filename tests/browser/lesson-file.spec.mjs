@@ -1,0 +1,32 @@
+// The page, its editor and the workshop's server read a lesson file alike.
+
+import { writeFileSync } from 'node:fs';
+
+import { FILES } from '../lesson-files.mjs';
+import { runWorkshop } from '../workshop.mjs';
+import { expect, test } from './support.mjs';
+
+/** The sentences that the server prints about a file, and whether it would start. */
+function serverSays(path) {
+  const { status, stdout, stderr } = runWorkshop(path, '--check');
+  const lines = status === 0 ? stdout.replace(/^Warning: +/gm, '').split('\n') : stderr.split('\n').slice(1);
+  return { opens: status === 0, sentences: lines.filter(Boolean) };
+}
+
+test('each file gets the same verdict and sentences, and a class sees no warning', async ({ page }, info) => {
+  test.setTimeout(300_000);
+  const path = info.outputPath('talk.json');
+  await page.route('**/talk-*.json', (route) => route.fulfill({ path }));
+  page.on('dialog', (dialog) => dialog.accept());
+  for (const [index, { name, bytes }] of FILES.entries()) {
+    writeFileSync(path, bytes);
+    const { opens, sentences } = serverSays(path);
+    await page.goto(`/#v1:lesson=talk-${index}.json`);
+    if (opens) await expect(page.locator('.ask h2'), name).toContainText('How many');
+    await expect(page.locator('.talk li'), name).toHaveText(opens ? [] : sentences);
+    await page.goto('/#v1:lesson=new');
+    await page.locator('.compose input[type="file"]').setInputFiles(path);
+    if (opens) await expect(page.locator('.warnings li'), name).toHaveText(sentences);
+    else await expect(page.locator('.compose > .issue'), name).toHaveText(sentences.join(' '));
+  }
+});

@@ -1,0 +1,60 @@
+// One lesson as editors save it and as people mistype it. `says` matches its sentences, and `isError` keeps it from opening.
+
+const STEP = { link: 'v1:a=6&b=8', question: 'How many cafés match?', guesses: ['0-2', '3-10'], changes: ['b=6'] };
+export const LESSON = { title: 'Ours', steps: [STEP] };
+const TEXT = JSON.stringify(LESSON, null, 2);
+
+const withStep = (fields) => JSON.stringify({ steps: [STEP, { ...STEP, ...fields }] });
+const utf16 = (text) => Buffer.from(text, 'utf16le');
+
+const SAME = {
+  plain: TEXT,
+  crlf: TEXT.replaceAll('\n', '\r\n'),
+  bom: `\ufeff${TEXT}`,
+  'utf-16le': utf16(`\ufeff${TEXT}`),
+  'utf-16be': utf16(`\ufeff${TEXT}`).swap16(),
+  'utf-16 without a mark': utf16(TEXT),
+};
+
+const WARNED = {
+  latin1: [Buffer.from(TEXT, 'latin1'), /^Line 6: Some bytes are not UTF-8/],
+  misspelt: [withStep({ guesess: [] }), /^Step 2, field “guesess”: .* Did you mean “guesses”\?$/],
+  capital: [withStep({ fix: { Text: 'Six.' } }), /^Step 2, field “fix.Text”: .* Did you mean “text”\?$/],
+  unknown: [JSON.stringify({ ...LESSON, author: 'us' }), /^Field “author”: .* title, steps\.$/],
+  'quoted number': [withStep({ proof: '1' }), /^Step 2, field “proof”: Write the number of a change.* not "1"\.$/],
+  percent: [withStep({ fix: { text: 'Six.', limit: 20 } }), /^Step 2, field “fix.limit”: .* such as 0.2, not 20\.$/],
+  'no such change': [withStep({ why: { text: 'So.', change: 2 } }), /“why.change”: The step has no change 2\./],
+  'bad link': [withStep({ link: 'v1:a=six' }), /^Step 2, field “link”: .*six[^\n]*$/],
+  'bad change': [withStep({ changes: ['c.clinet=java'] }), /^Step 2, field “changes”: .*clinet/],
+  'bad figure': [withStep({ figure: 'load.busiest' }), /^Step 2, field “figure”: .*no value “load.busiest”/],
+};
+
+const REFUSED = {
+  empty: ['\n', /^The file is empty/],
+  'trailing comma': [TEXT.replace('"3-10"', '$&,'), /^Line 9: JSON allows no comma after the last item/],
+  'missing comma': [TEXT.replace('"Ours",', '"Ours"'), /^Line 2: JSON needs a comma/],
+  comment: [TEXT.replace('"steps"', '// ours\n$&'), /^Line 3: JSON allows no comments/],
+  'curly quotes': [TEXT.replace('"Ours"', '“Ours”'), /^Line 2: JSON needs straight double quotes/],
+  'single quotes': [TEXT.replaceAll('"', "'"), /^Line 2: JSON needs straight double quotes/],
+  fenced: [['```json', TEXT, '```'].join('\n'), /^Line 1: .* Markdown code fence/],
+  'bare name': [TEXT.replace('"link"', 'link'), /^Line 5: JSON needs a field’s name/],
+  'no-break space': [TEXT.replace('  "steps"', '\u00a0"steps"'), /^Line 3: JSON allows no invisible character/],
+  'line break': [TEXT.replace('many ', 'many\n'), /^Line 6: A JSON text must end on its line/],
+  backslash: [TEXT.replace('Ours', 'C:\\Users'), /^Line 2: In JSON, write a backslash/],
+  cut: [TEXT.slice(0, -2), /^Line 15: A JSON bracket is not closed/],
+  twice: [`${TEXT}\n${TEXT}`, /^Line 17: The JSON has ended/],
+  'no steps': ['[]', /^Field “steps”: A lesson needs a list/],
+  'no step': ['{"steps": [null]}', /^Step 1: Write an object/],
+  'misspelt question': [withStep({ question: undefined, qestion: '?' }), /mean “question”\?\nStep 2, field “question”/],
+  'whole address': [withStep({ link: 'https://x.org/#v1:' }), /^Step 2, field “link”: Use the part/],
+  numbers: [withStep({ guesses: [1, 2] }), /^Step 2, field “guesses”: Write a list of texts.* not \[1,2\]\.$/],
+};
+
+const listed = (files, more) =>
+  Object.entries(files).map(([name, [content, says]]) => ({ name, bytes: Buffer.from(content), says, ...more }));
+
+export const FILES = [
+  ...Object.entries(SAME).map(([name, content]) => ({ name, bytes: Buffer.from(content), says: /^$/, isSame: true })),
+  ...listed(WARNED),
+  ...listed(REFUSED, { isError: true }),
+];

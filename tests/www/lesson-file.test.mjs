@@ -1,0 +1,70 @@
+// What a lesson file's reader accepts, warns about and refuses.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { checkSteps } from '../../www/lesson/check.js';
+import { fromFile, stepOf } from '../../www/lesson/course.js';
+import { STEP_FIELDS } from '../../www/lesson/format.js';
+import { Unreadable, issueText } from '../../www/lesson/issues.js';
+import { jsonIssue } from '../../www/lesson/json.js';
+import { FILES, LESSON } from '../lesson-files.mjs';
+import { seeded } from '../seeded.mjs';
+import { english, evaluate } from './lesson-support.mjs';
+
+const engine = { evaluate, describe: english.describe };
+
+function read(bytes) {
+  try {
+    const { text, steps, warnings } = fromFile(bytes, 'own');
+    return { text, issues: [...warnings, ...checkSteps(steps, engine)] };
+  } catch (error) {
+    if (!(error instanceof Unreadable)) throw error;
+    return { issues: error.all };
+  }
+}
+
+for (const { name, bytes, says, isSame, isError = false } of FILES)
+  test(`a lesson file: ${name}`, () => {
+    const { text, issues } = read(bytes);
+    assert.match(issues.map((issue) => issueText(issue, 'en')).join('\n'), says);
+    assert.equal(text === undefined, isError);
+    if (isSame) assert.deepEqual(JSON.parse(text), LESSON);
+    for (const issue of issues) assert.notEqual(issueText(issue, 'id'), issueText(issue, 'en'));
+  });
+
+test('after any one edit that breaks the JSON, the named line is at most one above it', () => {
+  const [text, { below, pick }] = [JSON.stringify(LESSON, null, 2), seeded(1)];
+  for (let count = 0; count < 2000; count += 1) {
+    const at = below(text.length);
+    const edited = text.slice(0, at) + pick(['', ...',:"{}[]\\x1']) + text.slice(at + below(2));
+    try {
+      JSON.parse(edited);
+    } catch {
+      assert.ok(jsonIssue(edited).line >= text.slice(0, at).split('\n').length - 1, edited);
+    }
+  }
+});
+
+test('no built-in step has a warning', () => {
+  for (const { name, steps } of english.courses.values()) assert.deepEqual(checkSteps(steps, engine), [], name);
+});
+
+test('a step whose figure is missing has no options', () => {
+  assert.deepEqual(english.open(stepOf({ figure: 'load.busiest', guesses: ['1', '2'] })).choices, []);
+});
+
+test("the manual's table has every field with its type", () => {
+  const manual = readFileSync(new URL('../../docs/workshop.md', import.meta.url), 'utf8');
+  const rows = manual.split('| field | type | meaning |')[1].split('\n\n')[0].split('\n').slice(2);
+  const cells = rows.map((row) => /^\| `(\w+)` \| (\w+) \| (.*)/.exec(row).slice(1));
+  const fields = Object.entries(STEP_FIELDS);
+  assert.deepEqual(
+    cells.map(([name, type]) => [name, type]),
+    fields.map(([name, { type }]) => [name, type]),
+  );
+  for (const [index, [name, field]] of fields.entries())
+    for (const inner of Object.keys(field.fields ?? {}))
+      assert.ok(cells[index][2].includes(`\`${inner}\``), `${name}.${inner}`);
+});

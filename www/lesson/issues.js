@@ -1,0 +1,166 @@
+// What can be wrong with a lesson, as sentences. The page, the editor and the workshop's server share them.
+
+import { bilingual } from '../base/words.js';
+
+/**
+ * @typedef {object} Issue
+ * @property {string} code the id of its message
+ * @property {number} [step] from 1
+ * @property {string} [field]
+ * @property {number} [line]
+ * @property {string} [given] the value in its message
+ * @property {boolean} [isWarning] whether the lesson opens all the same
+ */
+
+/** A lesson that cannot be read, with all that is wrong with it. */
+export class Unreadable extends Error {
+  /** @param {Issue[]} all */
+  constructor(all) {
+    super(all.map((issue) => issueText(issue, 'en')).join('\n'));
+    this.all = all;
+  }
+}
+
+const wordsIn = bilingual({
+  step: ['Step {n}', 'Langkah {n}'],
+  line: ['Line {n}', 'Baris {n}'],
+  field: ['Field “{name}”', 'Field “{name}”'],
+  'step-field': ['Step {n}, field “{name}”', 'Langkah {n}, field “{name}”'],
+
+  unknown: [
+    'There is no lesson “{given}”. Choose one from the menu.',
+    'Tidak ada pelajaran “{given}”. Pilih dari menu.',
+  ],
+  missing: [
+    'Could not load {given}. Check that it is hosted with this page.',
+    '{given} gagal dimuat. Pastikan berkasnya satu folder dengan halaman ini.',
+  ],
+  elsewhere: ['{given} must be a file hosted with this page.', '{given} harus berupa berkas di folder halaman ini.'],
+  'no-such-step': [
+    'Use step numbers of this lesson, separated by commas, not {given}.',
+    'Pakai nomor langkah pelajaran ini yang dipisah koma, bukan {given}.',
+  ],
+
+  'not-utf8': [
+    'Some bytes are not UTF-8, and appear as �. Save the file as UTF-8.',
+    'Ada byte yang bukan UTF-8, dan tampil sebagai �. Simpan berkasnya sebagai UTF-8.',
+  ],
+  'json-empty': [
+    'The file is empty. It needs a lesson in JSON.',
+    'Berkasnya kosong. Isinya harus pelajaran dalam JSON.',
+  ],
+  'json-trailing': [
+    'JSON allows no comma after the last item. Remove it.',
+    'JSON tidak mengizinkan koma setelah item terakhir. Hapus komanya.',
+  ],
+  'json-comma': [
+    'JSON needs a comma between items. Add one, or write a quotation mark inside a text as \\".',
+    'JSON perlu koma di antara item. Tambahkan, atau tulis tanda kutip di dalam teks sebagai \\".',
+  ],
+  'json-comment': ['JSON allows no comments. Remove this one.', 'JSON tidak mengizinkan komentar. Hapus komentarnya.'],
+  'json-fence': [
+    'JSON allows no backticks. Remove the Markdown code fence, or use double quotes.',
+    'JSON tidak mengizinkan backtick. Hapus pagar kode Markdown-nya, atau pakai kutip ganda.',
+  ],
+  'json-quotes': [
+    'JSON needs straight double quotes (") around names and texts. Replace the others.',
+    'JSON perlu kutip ganda lurus (") untuk nama dan teks. Ganti tanda kutip lainnya.',
+  ],
+  'json-invisible': [
+    'JSON allows no invisible character here, such as a no-break space. Type the spaces again.',
+    'JSON tidak mengizinkan karakter tak terlihat di sini, misalnya no-break space. Ketik ulang spasinya.',
+  ],
+  'json-name': [
+    'JSON needs a field’s name here. Put it in double quotes.',
+    'JSON perlu nama field di sini. Beri kutip ganda.',
+  ],
+  'json-colon': [
+    'JSON needs a colon after a field’s name. Add one.',
+    'JSON perlu titik dua setelah nama field. Tambahkan.',
+  ],
+  'json-value': [
+    'JSON needs a value here. Write a text in double quotes, a number, a list or an object.',
+    'JSON perlu nilai di sini. Tulis teks dalam kutip ganda, angka, daftar, atau objek.',
+  ],
+  'json-string': [
+    'A JSON text must end on its line. Add the closing ", or write a line break as \\n and a tab as \\t.',
+    'Teks JSON harus selesai di barisnya. Tambahkan " penutup, atau tulis baris baru sebagai \\n dan tab sebagai \\t.',
+  ],
+  'json-escape': ['In JSON, write a backslash as \\\\.', 'Di JSON, tulis backslash sebagai \\\\.'],
+  'json-bracket': [
+    'A JSON bracket is not closed by here. Add the missing ] or }.',
+    'Ada kurung JSON yang belum ditutup sampai di sini. Tambahkan ] atau } yang kurang.',
+  ],
+  'json-extra': [
+    'The JSON has ended before this. Remove the rest, or check the brackets above.',
+    'JSON sudah selesai sebelum ini. Hapus sisanya, atau periksa kurung di atasnya.',
+  ],
+
+  'no-steps': [
+    'A lesson needs a list of at least one step. Add one.',
+    'Pelajaran perlu daftar berisi minimal satu langkah. Tambahkan.',
+  ],
+  'too-many': [
+    'A lesson can have at most {given} steps. Split it.',
+    'Pelajaran paling banyak {given} langkah. Pecah pelajarannya.',
+  ],
+  'not-a-step': [
+    'Write an object with a link and a question, not {given}.',
+    'Tulis objek berisi link dan question, bukan {given}.',
+  ],
+  'no-question': ['A step needs a question. Add one.', 'Setiap langkah perlu pertanyaan. Tambahkan.'],
+  'no-link': [
+    'A step needs a link. Add the part of Copy link that starts with v1:.',
+    'Setiap langkah perlu link. Tambahkan bagian dari Salin link yang diawali v1:.',
+  ],
+  'not-link': [
+    'Use the part of Copy link that starts with v1:, not {given}.',
+    'Pakai bagian dari Salin link yang diawali v1:, bukan {given}.',
+  ],
+  'not-text': ['Write a text in double quotes, not {given}.', 'Tulis teks dalam kutip ganda, bukan {given}.'],
+  'not-texts': [
+    'Write a list of texts, such as ["a", "b"], not {given}.',
+    'Tulis daftar teks, misalnya ["a", "b"], bukan {given}.',
+  ],
+  'not-notes': ['Write a text or a list of texts, not {given}.', 'Tulis teks atau daftar teks, bukan {given}.'],
+  'not-change': [
+    'Write the number of a change, such as 1, not {given}.',
+    'Tulis nomor perubahan, misalnya 1, bukan {given}.',
+  ],
+  'not-share': [
+    'Write a share above 0 and up to 1, such as 0.2, not {given}.',
+    'Tulis porsi di atas 0 sampai 1, misalnya 0.2, bukan {given}.',
+  ],
+  'not-page': [
+    'Write a text, or an object with "text", not {given}.',
+    'Tulis teks, atau objek berisi "text", bukan {given}.',
+  ],
+  'no-such-change': [
+    'The step has no change {given}. Add it to "changes", or use a lower number.',
+    'Langkah ini tidak punya perubahan {given}. Tambahkan ke "changes", atau pakai nomor lebih kecil.',
+  ],
+  misspelt: [
+    'There is no such field, so it is ignored. Did you mean “{given}”?',
+    'Field ini tidak dikenal, jadi diabaikan. Maksudnya “{given}”?',
+  ],
+  'unknown-field': [
+    'There is no such field, so it is ignored. The fields here are: {given}.',
+    'Field ini tidak dikenal, jadi diabaikan. Field di sini: {given}.',
+  ],
+  'no-figure': [
+    'The report has no value “{given}”, so the step has no options. Choose a value in the lesson editor.',
+    'Laporan tidak punya nilai “{given}”, jadi langkah ini tanpa pilihan. Pilih nilainya di editor pelajaran.',
+  ],
+  'in-link': ['{given}', '{given}'],
+});
+
+/** Without its place, for a message beside its field. @param {Issue} issue @param {string} lang */
+export const messageOf = ({ code, given = '' }, lang) => wordsIn(lang).text(code, { given });
+
+/** @param {Issue} issue @param {string} lang */
+export function issueText(issue, lang) {
+  const { step, field, line } = issue;
+  const id = line ? 'line' : [step && 'step', field !== undefined && 'field'].filter(Boolean).join('-');
+  const place = id && `${wordsIn(lang).text(id, { n: line ?? step ?? 0, name: field ?? '' })}: `;
+  return place + messageOf(issue, lang);
+}
