@@ -159,7 +159,7 @@ test("the chart runs a wrong guess first, and the rule and the mark wait for the
   await expect(page.locator(".take")).toBeHidden();
   await expect(page.getByText("✓ Answer")).toHaveCount(0);
   await page.getByRole("button", { name: "Show the answer" }).click();
-  await expect(page.getByRole("button", { name: "6 ✓ Answer" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "6 partitions ✓ Answer" })).toBeVisible();
   await expect(page.locator(".take")).toBeVisible();
 });
 
