@@ -7,6 +7,7 @@ export const SHARED = [
   ['copartition.htm', 'copartition.html'],
   ['NOTICES.txt', 'NOTICES.txt'],
   ['www/picture.png', 'picture.png'],
+  ['www/hash-tags.png', 'hash-tags.png'],
 ];
 
 /** What a room does without. The previews of links to presets and lessons are added to a site later. */

@@ -17,6 +17,7 @@ pub(super) mod pairs;
 mod rows;
 mod selection;
 pub(super) mod small;
+mod totals;
 
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) use layout::full_height;

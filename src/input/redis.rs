@@ -94,7 +94,7 @@ pub fn keyslot_arguments(lines: &[&str]) -> Option<String> {
 /// Whether the first lines are namespaced keys and nothing else, as `--scan` prints them.
 pub fn is_key_scan(text: &str) -> bool {
     let head = || text.lines().take(200);
-    head().all(|line| !line.contains([' ', '\t', ',']))
+    head().all(|line| !line.trim_end_matches(' ').contains([' ', '\t', ',']))
         && 2 * head().filter(|line| line.contains(':')).count() > head().count()
 }
 
@@ -145,6 +145,7 @@ mod tests {
     #[test]
     fn a_scan_has_several_families_and_a_topic_one() {
         assert_eq!(key_families("cart:17\nuser:17:profile\ncart:23\nuser:23:profile\n"), Families::Several);
+        assert_eq!(key_families("cart:17 \nuser:17:profile \ncart:23 \nuser:23:profile \n"), Families::Several);
         assert_eq!(key_families("acme:1\nacme:2\nglobex:3\nglobex:4\n"), Families::ByPrefix);
         for keys in ["user:1\nuser:2\nuser:3\n", "alice\nbob\n", "12:30\n12:31\n1:2:3\n1:2:4\n"] {
             assert_eq!(key_families(keys), Families::One, "{keys}");

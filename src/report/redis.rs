@@ -44,6 +44,10 @@ mod naming;
 mod prefixes;
 pub(crate) mod reading;
 mod slots;
+#[cfg(feature = "chart")]
+pub(crate) mod spread;
+#[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+pub(crate) mod switch;
 mod tagging;
 mod tags;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
@@ -255,7 +259,8 @@ pub(super) fn report(
             .as_ref()
             .zip(placements)
             .filter(|_| scenario.lists_literal_keys())
-            .map(|(what_if, placements)| Box::new(what_if.report(scenario, &owners, placements.pinned_row))),
+            .map(|(what_if, placements)| what_if.report(scenario, &owners, placements).map(Box::new))
+            .transpose()?,
     };
     Ok((report, as_typed.no_tag.load.master_rows(&cluster, &owners).iter().map(|row| row.share).collect()))
 }

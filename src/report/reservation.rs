@@ -70,6 +70,8 @@ pub(crate) enum Reservation {
     OneTopic(TopicId),
     /// A resize is compared with today's salted keys, but the partition count decides which keys are hot.
     OtherHotKeys,
+    /// The tag that commands need is a constant or a field's name, so it puts all ids of a family in one slot.
+    OneSlotForAllIds,
 }
 
 impl Report {
@@ -126,6 +128,10 @@ impl Report {
             }),
             Panel::Lag => {
                 skipped.or_else(|| self.about_headroom().or_else(|| self.about_capacity()).filter(|_| is_clear))
+            }
+            Panel::Redis => {
+                let gathered = self.redis.tagging.as_ref()?.gathered_family();
+                gathered.filter(|_| is_clear).map(|_| Reservation::OneSlotForAllIds)
             }
             Panel::Change => {
                 let topic = self.settings.topic(TopicId::named(self.change.as_ref()?.of));

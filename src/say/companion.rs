@@ -13,9 +13,10 @@ use super::{
 };
 use crate::{
     report::{
-        Origin, Report,
+        Origin,
         dependency::Need,
         panel::{self, load::LoadAnswer},
+        redis::switch::TagSwitch,
     },
     scenario::{Panel, TopicId},
 };
@@ -40,18 +41,7 @@ pub struct Companion {
     /// Whether it shows a load that is hot whatever the assumed values are.
     pub is_hot: bool,
     /// The hash-tag switch of Redis.
-    pub tags: Option<TagSwitch>,
-}
-
-#[derive(Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
-#[serde(rename_all = "camelCase")]
-pub struct TagSwitch {
-    /// The link field that it sets.
-    pub field: &'static str,
-    pub is_on: bool,
-    /// Whether it would rename a key.
-    pub has_effect: bool,
+    pub(crate) tags: Option<TagSwitch>,
 }
 
 impl Companion {
@@ -78,11 +68,6 @@ impl Companion {
     }
 
     fn of_redis(voice: &Voice) -> Self {
-        let Report { redis, settings, .. } = voice.report;
-        let tags = match redis.tagging.as_deref() {
-            Some(tagging) => TagSwitch { field: "redis.tags", is_on: tagging.is_on, has_effect: tagging.can_rename },
-            None => TagSwitch { field: "tags", is_on: settings.tags, has_effect: true },
-        };
         let is_hot = panel::redis::hot_master(voice.report).is_some();
         let without_groups = || voice.message(if is_hot { "companion.hotMaster" } else { "companion.noGroups" });
         Self {
@@ -91,7 +76,7 @@ impl Companion {
             caption: counts::shared_slots(voice).unwrap_or_else(without_groups).plain(),
             remark: counts::assumed_prefixes(voice).unwrap_or_default().plain(),
             is_hot,
-            tags: Some(tags),
+            tags: Some(voice.report.tag_switch()),
         }
     }
 }
@@ -158,6 +143,7 @@ fn load(voice: &Voice) -> Text {
 
 #[cfg(test)]
 mod tests {
+    use crate::report::redis::switch::SwitchPosition;
     use alloc::{format, string::String, vec::Vec};
 
     use super::Companion;
@@ -190,7 +176,7 @@ mod tests {
         let beside = beside::report(&scenario)?;
         let Companion { caption, remark, is_hot, tags, .. } = Companion::of_redis(&Voice::new(&beside, &words));
         let tags = tags?;
-        let marks = [(is_hot, " hot"), (tags.is_on, " on"), (!tags.has_effect, " idle")];
+        let marks = [(is_hot, " hot"), (tags.position == SwitchPosition::On, " on"), (tags.next.is_none(), " idle")];
         Some(format!(
             "{caption} ({remark}) {}{}",
             tags.field,

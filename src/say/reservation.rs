@@ -7,7 +7,7 @@ use super::{
     panel::{asks_for_input, headline_text, load},
 };
 use crate::{
-    report::{Report, fix::group::library_without_assignor, load::traits::Order, reservation::Reservation},
+    report::{self, Report, fix::group::library_without_assignor, load::traits::Order, reservation::Reservation},
     scenario::{Join, Panel, TopicId},
     tone::Tone,
 };
@@ -39,6 +39,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         Reservation::AssumedGroup => "reserved.group",
         Reservation::SpareConsumers(..) => "reserved.spare",
         Reservation::OneTopic(_) => "reserved.oneTopic",
+        Reservation::OneSlotForAllIds => "reserved.oneSlot",
     })
 }
 
@@ -136,6 +137,12 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
             conditional::under(voice, voice.message("reserved.observed.rest"), &plain.lead),
         ),
         Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
+        Reservation::OneSlotForAllIds => {
+            let family = report.redis.tagging.as_ref().and_then(|tagging| tagging.gathered_family());
+            let values = values![family = Text::key(&report::label(family.unwrap_or_default().as_bytes()))];
+            let id = if family == Some("<id>") { "reserved.oneSlot.ids" } else { "reserved.oneSlot.lead" };
+            (voice.message_with(id, &values), Text::join([plain.lead, plain.rest]))
+        }
         Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
         Reservation::SpareConsumers(topic, n) => {
             let values = values![n = n, topic = voice.topic_name(report.settings.topic(topic))];

@@ -125,6 +125,24 @@ mod tests {
     }
 
     #[test]
+    fn a_tag_that_gathers_all_ids_has_no_blue_sign_and_keeps_the_advice() {
+        let said = |command: &str, tags: &str| {
+            let link = format!("v1:origin=own&topics=1&panel=redis&rows=&redis.tags={tags}&redis.command={command}");
+            let (scenario, issues) = link::read(&link, None);
+            let report = report(&scenario, issues);
+            let voice = Voice::new(&report, &Words::of(Lang::En)).conditional();
+            (of_result(&voice).id(), report.answer.tone, voice.sentence().lead.plain(), voice.verdict().advice)
+        };
+        let transfer = "MULTI%0ADECRBY wallet:111:balance 5%0AINCRBY wallet:222:balance 5%0AEXEC";
+        let ((sign, tone, lead, advice), untagged) = (said(transfer, "on"), said(transfer, ""));
+        assert_eq!((sign, tone, untagged.0), ("random", "on", "off"));
+        assert_eq!(lead, "With this tag, every wallet:<id>:balance would be in one slot.");
+        assert!(advice.is_some() && advice == untagged.3, "{advice:?}");
+        assert_eq!(said("RENAME cart:17 archive:x9y8", "on").0, "random");
+        assert_eq!([said("RENAME cart:17 archive:17", "on").0, said("RENAME jobs:new jobs:old", "on").0], ["on"; 2]);
+    }
+
+    #[test]
     fn one_weight_of_two_makes_a_list_traffic() {
         assert!(scan(&["cart"], "user:99:cart").1.contains("of the keys"));
         assert!(scan(&["cart"], "user:99:cart,2").1.contains("of the traffic"));

@@ -7,7 +7,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{Options, Palette, States, one_rule_per_line, state, style};
 use crate::{
     chart::Extras,
-    report::Report,
+    report::{Report, redis::switch::SwitchPosition},
     say::{Voice, Words, escape, figure::html as text_html, sign},
     scenario::Panel,
 };
@@ -83,7 +83,7 @@ fn tabs(report: &Report, words: &Words) -> String {
 fn counts(report: &Report, words: &Words) -> String {
     let settings = &report.settings;
     let counts = if report.panel() == Panel::Redis {
-        let is_on = report.redis.tagging.as_ref().map_or(settings.tags, |tagging| tagging.is_on);
+        let is_on = report.tag_switch().position == SwitchPosition::On;
         let attributes = format!(" role=\"switch\" aria-checked=\"{is_on}\" hidden=\"hidden\"");
         button("tags", "", &attributes, &words.text("page.tags"))
             + &count("masters", "", settings.masters.into(), words)

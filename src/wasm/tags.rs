@@ -7,13 +7,20 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
-use crate::report::redis::reading;
+use crate::report::redis::{
+    TaggingReport, reading,
+    switch::{SwitchPosition, TagSwitch},
+};
 
 /// What the switch needs besides the report.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 #[serde(rename_all = "camelCase")]
 pub struct TagTarget {
+    /// Its position for the listed keys.
+    of_list: TagSwitch,
+    /// The number of those that are typed with a tag.
+    typed_tags: u32,
     /// Whether it rewrites the command, rather than renaming the listed keys.
     is_command: bool,
     /// That command with hash tags, if any make it run.
@@ -47,13 +54,16 @@ impl View {
         // New names for the list apply to the command too.
         let is_command = self.charts_command() && redis.what_if().is_none();
         let untagged = self.report.untagged_command(&self.scenario).filter(|_| is_command);
+        let of_list = self.report.tag_switch();
         let note = if is_command {
             let reason = if redis.command.spans_slots() { "page.tags.noFix" } else { "page.tags.oneSlot" };
             (untagged.is_none() && redis.command.mended.is_none()).then_some(reason)
         } else if redis.command.mended.is_some() {
             None
         } else {
-            redis.tagging.as_ref().filter(|tagging| !tagging.can_rename).map(|tagging| match tagging.groups {
+            let is_idle = |tagging: &&TaggingReport| !tagging.can_rename || of_list.next.is_none();
+            redis.tagging.as_deref().filter(is_idle).map(|tagging| match tagging.groups {
+                _ if of_list.position == SwitchPosition::On && tagging.split == 0 => "page.tags.kept",
                 _ if tagging.split > 0 || tagging.question().is_some() => "page.tags.choose",
                 0 => "page.tags.unrelated",
                 _ => "page.tags.together",
@@ -68,8 +78,20 @@ impl View {
         let is_as_typed = self.scenario.lists_literal_keys() && !self.scenario.reads_each_key();
         let may_have_ids = is_as_typed && reading::may_have_ids(&self.scenario);
         let tagged = redis.command.tagged();
-        TagTarget { is_command, tagged, untagged, note, transaction, family, guessed, may_have_ids }
-            .into_ts()
-            .map_err(JsError::from)
+        let typed_tags = redis.tagging.as_ref().map_or(0, |tagging| tagging.typed_tags.min(redis.input_keys()));
+        TagTarget {
+            of_list,
+            typed_tags,
+            is_command,
+            tagged,
+            untagged,
+            note,
+            transaction,
+            family,
+            guessed,
+            may_have_ids,
+        }
+        .into_ts()
+        .map_err(JsError::from)
     }
 }

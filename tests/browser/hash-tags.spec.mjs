@@ -155,7 +155,7 @@ test('a bare id gets prefixes, and a complete key is hashed as typed', async ({ 
   await expect(sentence(page)).toContainText('user:MAPL');
   await add('shop:eu:cart:17');
   await expect(page.locator('.keylist li').last()).toHaveText(/^shop:eu:cart:17.*6284$/);
-  await expect(page.locator('.keylist .name')).toHaveText(['user:MAPLcart:MAPL', 'shop:eu:cart:17']);
+  await expect(page.locator('.keylist .name')).toHaveText(['MAPL', 'shop:eu:cart:17']);
 });
 
 test('a finer part is not advised if the suggested tags overload a master', async ({ page }) => {
@@ -184,11 +184,12 @@ test('keys without a shared id get their tag from one transaction', async ({ pag
   await expect(sentence(page)).toContainText('CROSSSLOT: the two keys are in different slots.');
   await page.keyboard.press('Space');
   await expect(names(page)).toHaveText(['{shared}:key1', '{shared}:key2']);
-  await expect(verdict(page)).toHaveAttribute('data-sign', 'on');
+  await expect(sentence(page)).toContainText('With this tag, all keys of this kind would be in one slot.');
+  await expect(verdict(page)).toHaveAttribute('data-sign', 'luck');
   expect(await page.locator('co-partition').evaluate(({ link }) => link)).toContain('redis.tags=on');
 });
 
-test('the switch follows the typed keys until it is set', async ({ page }) => {
+test('the switch follows the typed keys, also after it was set', async ({ page }) => {
   const control = page.getByRole('switch');
   await open(page, own('cart:{17};user:{17}'), false);
   await expect(control).toBeChecked();
@@ -201,8 +202,8 @@ test('the switch follows the typed keys until it is set', async ({ page }) => {
   await control.click();
   await type(page, '{x}:a', '{x}:b', '{x}:c');
   await page.getByRole('button', { name: 'Remove a:1' }).click();
-  await expect(names(page)).toHaveText(['b:1', 'x:a', 'x:b', 'x:c']);
-  await expect(control).not.toBeChecked();
+  await expect(names(page)).toHaveText(['b:1', '{x}:a', '{x}:b', '{x}:c']);
+  await expect(control).toBeChecked();
 });
 
 test('keys that become equal without their tags show no bytes', async ({ page }) => {

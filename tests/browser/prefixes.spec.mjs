@@ -25,8 +25,8 @@ test('typed ids have editable prefixes beside Redis keys, until the user decline
   await page.getByRole('switch', { name: 'Hash tags' }).click();
   await expect(sentence(page)).toContainText('With tags, 3 of 3 groups share a slot.');
   await page.getByRole('textbox', { name: 'Prefix 1' }).fill('sess:');
-  const pairs = ['sess:{alice}', 'cart:{alice}', 'sess:{bob}', 'cart:{bob}'];
-  await expect(listed(page)).toHaveText([...pairs, 'user:{1}:cart', 'user:{1}:profile']);
+  await expect(sentence(page)).toContainText('sess:{alice} cart:{alice}');
+  await expect(listed(page)).toHaveText(['alice', 'bob', 'user:{1}:cart', 'user:{1}:profile']);
   await expect(button(page, 'Save as CSV')).toBeHidden();
   await button(page, 'Use my keys as typed').click();
   await add(page, 'carol');

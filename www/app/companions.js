@@ -1,6 +1,7 @@
 // The small live charts beside Mapping, Alignment and Load. Each is a button that opens its tab, and Redis has its switch.
 
 import { ChartView, PASSIVE } from '../figure/chart-view.js';
+import { showPosition } from '../panels/redis-switch.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
 
@@ -31,7 +32,7 @@ class Companion {
     opener.append(this.#title, ' ', this.#caption, this.view.element);
     this.element = el('div', { 'data-of': panel }, opener);
     if (!tags) return;
-    const toggle = () => this.#tags?.hasEffect && actions.edit(this.#tags.field, this.#tags.isOn ? 'off' : 'on');
+    const toggle = () => typeof this.#tags?.next === 'string' && actions.edit(this.#tags.field, this.#tags.next);
     this.#switch = button('switch', 'companion-tags', toggle, signal);
     this.#switch.role = 'switch';
     this.element.append(this.#switch);
@@ -45,8 +46,7 @@ class Companion {
     this.#tags = tags;
     if (!this.#switch || !tags) return;
     setText(this.#switch, words.text('page.tags'));
-    setAttribute(this.#switch, 'aria-checked', String(tags.isOn));
-    setAttribute(this.#switch, 'aria-disabled', tags.hasEffect ? null : 'true');
+    showPosition(this.#switch, tags.position, tags.next !== null);
   }
 }
 

@@ -154,11 +154,12 @@ const setButton = (act, text, field, value) => button(act, text, { 'data-set': J
 
 /** Offers the switch, with an example of its tags; `null` if it would join no keys. @param {Tagging} tagging @param {Now} now */
 function tryTagsStep({ families, parts, part, split, isOn }, { words }) {
-  const suggested = families.flatMap((row) => (row.state === 'alone' ? [] : row.parts)).find((one) => one.isTagged);
-  const tag = families.length > 0 ? suggested : parts.find(({ id }) => id === part);
+  const tagged = families.find((row) => row.state !== 'alone')?.parts.filter((one) => one.isTagged) ?? [];
+  const suggested = tagged.map(({ separator, text }, index) => (index > 0 ? separator : '') + text).join('');
+  const tag = families.length > 0 ? suggested : parts.find(({ id }) => id === part)?.text;
   if (!tag || isOn || split === 0) return null;
   const text = { heading: words.text('page.nextStep'), title: words.text('page.tagNext'), isBrief: true };
-  const label = words.text('page.tryTag', { tag: partLabel(tag.text, true) });
+  const label = words.text('page.tryTag', { tag: partLabel(tag, true) });
   return [line(text, [setButton('try-tag', label, 'redis.tags', 'on')])];
 }
 

@@ -32,3 +32,21 @@ export function readingFields(report, reading) {
   const [before, after] = movesSwitch ? [[[field, 'off']], [[newField, 'on']]] : [[], []];
   return [...before, [READING, reading], ...after, ...unset];
 }
+
+/** Marks the assumed prefixes of the ids' keys in a text. @param {import('../pkg/copartition.js').Text} text @param {import('./engine.js').Report} report */
+export function withAssumedPrefixes(text, report) {
+  const prefixes = (prefixesOf(report) ?? [])
+    .filter((prefix) => prefix.isAssumed)
+    .map(({ pattern }) => pattern.replace(PLACEHOLDER, ''));
+  const { rows, spoken, tagging, pairs } = report.redis;
+  const isId = (/** @type {string} */ text) =>
+    tagging?.ids?.count === pairs || [...rows, spoken].some((row) => row?.key === text && row.keys.length > 1);
+  return text.map((piece) => {
+    if (typeof piece === 'string' || !('hashed' in piece)) return piece;
+    const name = piece.before + piece.hashed + piece.after;
+    const assumed = prefixes.find(
+      (prefix) => name.startsWith(prefix) && isId(name.slice(prefix.length).replace(/[{}]/g, '')),
+    );
+    return { ...piece, assumed };
+  });
+}

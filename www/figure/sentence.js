@@ -1,6 +1,7 @@
 // The headline and its sentence. In a figure, their counts can be set in place.
 
 import { COUNTS, countOf } from '../base/counts.js';
+import { withAssumedPrefixes } from '../base/prefixes.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { nodes, plain } from '../ui/said.js';
 import { Scrub, fill } from './scrub.js';
@@ -45,7 +46,9 @@ export class Sentence {
     fill(this.#counts, counts.length > 0 && !this.#isHeadline ? [...nodes(counts, handle), ' '] : []);
     fill(this.#outcome, nodes(lead, handle));
     // Without controls, a button in the sentence is its text.
-    const pieces = rest.map((piece) => (!handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece));
+    const pieces = withAssumedPrefixes(rest, now.report).map((piece) =>
+      !handle && typeof piece !== 'string' && 'set' in piece ? piece.text : piece,
+    );
     fill(this.#rest, held === '' ? nodes(pieces, handle) : [held]);
     this.headline = plain(lead);
     const explanation = plain(rest.filter((piece) => typeof piece === 'string' || !('set' in piece))).trimEnd();

@@ -2,7 +2,7 @@
 
 import { IssueText, selectOnFocus } from '../ui/controls.js';
 import { el, exactField, patch, setAttribute, setText, sign } from '../ui/dom.js';
-import { keyNode, redisKey } from '../ui/said.js';
+import { keyNode } from '../ui/said.js';
 import { patternNode } from './offer.js';
 import { NameCell, PlaceCells, placeTexts } from './row.js';
 
@@ -16,7 +16,6 @@ import { NameCell, PlaceCells, placeTexts } from './row.js';
  * @property {boolean} hasSliders
  * @property {boolean} isLong whether only the selected row has a slider
  * @property {boolean} isFixed whether the only row has all of the traffic
- * @property {boolean} hasPairs whether a row shows the Redis keys that prefixes make of its id
  * @property {Now} now
  */
 
@@ -40,7 +39,6 @@ function show(input, value) {
 export class DescribedRow {
   #key = new NameCell();
   #text = el('span', { class: 'name' });
-  #pair = el('span', { class: 'name pair' });
   #pencil = partButton('edit', sign('pencil'));
   #remove = partButton('remove', sign('cross'));
   #slider = el('input', { type: 'range', 'data-part': 'slider', min: 0, max: 100, tabindex: -1 });
@@ -102,18 +100,11 @@ export class DescribedRow {
    * @param {Described} row @param {import('../pkg/copartition.js').ListedKey | undefined} key @param {Layout} layout
    * @param {{all: string, part: string}} [bytes] those that tell it from a key that looks the same
    */
-  update(row, key, { columns, hasShares, largestShare, hasSliders, isLong, isFixed, hasPairs, now }, bytes) {
+  update(row, key, { columns, hasShares, largestShare, hasSliders, isLong, isFixed, now }, bytes) {
     const { words } = now;
     if (key) this.#key.update(key, now, '', bytes);
     else patch(this.#text, [row.isPattern ? patternNode(row.name) : keyNode(row.name)]);
-    const pair = hasPairs && key && now.report.redis.rows.find(({ id }) => id === row.id)?.keys;
-    if (pair)
-      patch(
-        this.#pair,
-        pair.map((one) => redisKey(one)),
-      );
-    const [label, name] = key ? [pair ? this.#pair : this.#key.element, this.#key.whole] : [this.#text, row.name];
-    const spoken = pair ? pair.map(({ before, hashed, after }) => before + hashed + after) : [name];
+    const [label, name] = key ? [this.#key.element, this.#key.whole] : [this.#text, row.name];
     if (this.name.firstChild !== label) this.name.replaceChildren(label);
     this.#places.update(key ?? null, columns, now);
     const salted = row.id === null && !row.isPattern ? [words.text('page.row.salted')] : [];
@@ -127,7 +118,7 @@ export class DescribedRow {
     this.#slider.hidden = !hasSliders || isFixed;
     setAttribute(this.#slider, 'data-if-selected', isLong && !row.isPattern);
     this.#showCount(row, words);
-    setAttribute(this.name, 'aria-label', [...spoken, ...(key ? placeTexts(key, columns, now) : salted)].join(', '));
+    setAttribute(this.name, 'aria-label', [name, ...(key ? placeTexts(key, columns, now) : salted)].join(', '));
     setAttribute(this.element, 'data-id', row.id);
     setAttribute(this.element, 'data-pattern', row.isPattern);
     setAttribute(this.element, 'data-hot', row.isHot);

@@ -2,7 +2,6 @@
 
 import { shownIn } from '../base/pointer.js';
 import { hasColumns } from '../base/table.js';
-import { prefixesOf } from '../base/prefixes.js';
 import { showsSlots } from '../base/settings.js';
 import { el, isComposing, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
@@ -41,9 +40,6 @@ function canWeigh({ report, preview }) {
   const isCommand = settings.panel === 'redis' && settings.literalKeys && settings.exampleKeys;
   return !preview && !isDerived && !isCommand && !isDescribed(report) && keys.distinct <= MAX_WEIGHABLE;
 }
-
-/** Whether each row has both Redis keys of its id, on a line each. @param {{isWhole: boolean} | null} own @param {Now} now */
-const showsPairs = (own, { report }) => Boolean(own?.isWhole && prefixesOf(report));
 
 export class KeyList {
   #actions;
@@ -200,7 +196,6 @@ export class KeyList {
         hasSliders,
         isLong: rows.length > MAX_SLIDERS,
         isFixed,
-        hasPairs: showsPairs({ isWhole }, now),
         now,
       },
       width,
@@ -224,23 +219,11 @@ export class KeyList {
     const [{ state, report, words, preview }, { selection }] = [now, listing];
     const own = state.scenario.example ? 'page.exampleKeys' : 'page.ownKeys';
     const whose = now.can.authorKeys && now.typed.length > 0 ? 'page.keys' : own;
-    const [prefixes, n] = [state.scenario.example ? null : prefixesOf(report), report.keys.distinct];
     const { ids, renamed } = report.redis.tagging ?? {};
-    const areAllIds = prefixes && (ids?.count ?? n) === n;
-    const title = words.text(
-      areAllIds
-        ? 'page.prefixes.keys'
-        : renamed && !ids
-          ? 'page.renamedKeys'
-          : report.keys.byRow
-            ? 'keys.title@rows'
-            : whose,
-      { n },
-      n,
-    );
+    const title = words.text(renamed && !ids ? 'page.renamedKeys' : report.keys.byRow ? 'keys.title@rows' : whose);
     const isFiltered = listing.isFiltered && !this.isEditing;
     setText(this.#title, isFiltered && listing.text ? words.text('list.found') : title);
-    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(areAllIds ? (ids?.keys ?? 2 * n) : n));
+    setText(this.#summary, isFiltered ? this.#count(listing, now) : words.number(report.keys.distinct));
     this.#chip.hidden = !(isFiltered && selection);
     this.#title.classList.toggle('hidden', !this.#chip.hidden);
     patch(this.#chip, [el('span', { title: selection }, selection), sign('cross')]);
@@ -260,12 +243,10 @@ export class KeyList {
     if (!own) this.#described.element.remove();
     const hasShares = own !== null && this.#showOwnRows(own, listing, now, columns);
     const measure = own ? hasShares && 'page.rows.share' : listing.isWeighted && 'keys.weight';
-    const heads = showsPairs(own, now) ? [now.words.text('keys.slot')] : columns.heads;
-    setAttribute(this.#view, 'data-prefixed', showsPairs(own, now));
     const [above, caption] = hasShares ? [columns.caption, undefined] : [undefined, columns.caption];
     setText(this.#caption, above ?? '');
     setAttribute(this.#caption, 'hidden', !above);
-    this.#showHeads(listing, now, { ...columns, heads, caption }, measure ? now.words.text(measure) : '');
+    this.#showHeads(listing, now, { ...columns, caption }, measure ? now.words.text(measure) : '');
     setAttribute(this.#view, 'data-described', own !== null);
     setAttribute(this.#view, 'data-no-bars', !hasBars);
     this.#draft.hidden = !draft;

@@ -38,9 +38,7 @@ export function columnsOf({ report, words }) {
       matches: slots.length > 0 ? slots.every((slot) => slot === slots[0]) : null,
     });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
-    // A command takes the place of the prefixes' fields.
-    const prefixes = report.redis.command.text ? prefixesOf(report) : null;
-    const pair = prefixes?.map(({ pattern }) => shortPrefix(pattern)) ?? ['A', 'B'];
+    const pair = prefixesOf(report)?.map(({ pattern }) => shortPrefix(pattern)) ?? ['A', 'B'];
     return {
       heads: literalKeys && !report.redis.tagging?.ids ? [words.text('keys.slot')] : pair,
       unit: 'keys.slot',

@@ -7,6 +7,22 @@ import { button } from '../ui/menu.js';
 import { Count } from './count.js';
 import { TagParts } from './tag-parts.js';
 
+const COMMAND = 'redis.command';
+
+/** Half way is not checked: the line beside the switch describes it. @param {Element} element @param {string} position @param {boolean} hasEffect */
+export function showPosition(element, position, hasEffect) {
+  setAttribute(element, 'aria-checked', String(position === 'on'));
+  setAttribute(element, 'data-half', position === 'half');
+  setAttribute(element, 'aria-disabled', hasEffect ? null : 'true');
+}
+
+/** What the position alone does not say. @param {import('../pkg/copartition.js').TagTarget} target @param {import('../element/now.js').Now} now */
+function lineOf({ isCommand, ofList: { position }, typedTags: n }, { report, words, state }) {
+  if (isCommand) return state.scenario.untaggedCommand ? words.text('page.tags.migrate') : '';
+  if (position === 'half') return words.text('page.tags.some', { n, m: report.redis.pairs }, n);
+  return position === 'off' && report.redis.tagging?.renamed ? words.text('page.tags.stripped') : '';
+}
+
 export class RedisSwitch {
   #actions;
   #switch;
@@ -16,8 +32,8 @@ export class RedisSwitch {
   #note;
   /** The command in its box, with the values that the report omits. */
   #command = '';
-  /** What the switch has rewritten, by the result. @type {Map<string, string>} */
-  #originals = new Map();
+  /** That command before this switch rewrote it. @type {string | undefined} */
+  #beforeTags;
   #tags;
   #count;
 
@@ -40,38 +56,36 @@ export class RedisSwitch {
 
   #useInTransaction() {
     const { edit, tagTarget } = this.#actions;
-    edit('redis.command', tagTarget()?.transaction ?? '');
+    edit(COMMAND, tagTarget()?.transaction ?? '');
     this.#switch.focus();
   }
 
   #toggle() {
-    const { current, tagTarget, edit } = this.#actions;
-    const [{ report }, target] = [current(), tagTarget()];
-    const { command } = report.redis;
-    if (!target?.isCommand) {
-      const { field, isOn } = tagSwitch(report);
-      edit(field, isOn ? 'off' : 'on');
-    } else if (target.untagged) edit('redis.command', this.#originals.get(command.text) ?? target.untagged);
-    else if (target.tagged) {
-      this.#originals.set(target.tagged, this.#command);
-      edit('redis.command', target.tagged);
-    }
+    const { tagTarget, edit, send } = this.#actions;
+    const target = tagTarget();
+    if (!target) return;
+    const { ofList, isCommand, tagged, untagged } = target;
+    if (!isCommand) {
+      if (ofList.next !== null) edit(ofList.field, ofList.next);
+    } else if (untagged) edit(COMMAND, this.#beforeTags ?? untagged);
+    else if (tagged) send({ type: 'edit', field: COMMAND, text: tagged, untagged: this.#command }, COMMAND);
   }
 
   /** @param {import('../element/now.js').Now} now */
   update(now) {
     const { report, words } = now;
-    const { isOn, hasEffect } = tagSwitch(report);
-    const { isCommand = false, untagged, note = '', transaction } = this.#actions.tagTarget() ?? {};
-    this.#command = now.draft('redis.command') ?? report.redis.command.text;
-    this.#tags.hidden = !hasEffect && !isCommand;
-    const isRenamed = isCommand && this.#originals.has(report.redis.command.text);
-    this.#note.hidden = note === '' && !isRenamed;
+    const target = this.#actions.tagTarget();
+    const { isCommand = false, untagged, note = '', transaction, ofList } = target ?? {};
+    const position = isCommand ? (untagged ? 'on' : 'off') : (ofList?.position ?? 'off');
+    const reason = note || (target ? lineOf(target, now) : '');
+    this.#command = now.draft(COMMAND) ?? report.redis.command.text;
+    this.#beforeTags = now.state.scenario.untaggedCommand;
+    this.#tags.hidden = !tagSwitch(report).hasEffect && !isCommand;
+    this.#note.hidden = reason === '';
     this.#link.hidden = !transaction;
-    setText(this.#reason, isRenamed ? words.text('page.tags.migrate') : note);
+    setText(this.#reason, reason);
     setText(this.#link, words.text('page.tags.transaction'));
-    setAttribute(this.#switch, 'aria-disabled', isCommand && note ? 'true' : null);
-    setAttribute(this.#switch, 'aria-checked', String(isCommand ? Boolean(untagged) : isOn));
+    showPosition(this.#switch, position, isCommand ? !note : ofList?.next !== null);
     setText(this.#switch, words.text('page.tags'));
     this.parts.update(now);
     this.masters.hidden = report.settings.layout !== '';

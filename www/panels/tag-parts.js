@@ -100,11 +100,13 @@ export class TagParts {
       const attributes = { type: 'button', class: 'item', value: familyId(family), 'aria-pressed': isShown };
       return el('button', attributes, el('span', {}, ...familyNodes(family, words), ...mark));
     };
-    const update = (/** @type {Now} */ { words }) =>
-      patch(
-        element,
-        this.#families.offered.map((family) => item(family, words)),
-      );
+    const update = (/** @type {Now} */ { words, report }) => {
+      const id = report.redis.rows.find(({ keys }) => keys.length > 1)?.key;
+      patch(element, [
+        ...this.#families.offered.map((family) => item(family, words)),
+        id === undefined ? '' : el('p', { class: 'hint' }, words.text('page.families.ids', { id })),
+      ]);
+    };
     return { element, update };
   }
 

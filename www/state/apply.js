@@ -3,7 +3,7 @@
 import { DESCRIPTION, REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { owned } from './own.js';
-import { TYPED, withTyped } from './reading.js';
+import { TYPED, withTyped, withTypedBraces, withoutStripping } from './reading.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
@@ -50,6 +50,12 @@ export function withInput(scenario, { input, decision, keys, few = [] }) {
   if (effect === 'replace') next = replaced(next, input);
   if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, [REJECTED]);
   if (keys) next = scenarios.withKeys(next, keys);
+  next = effect.startsWith('replace') ? withoutStripping(next) : withTypedBraces(next, bytes ?? line);
+  // The switch now renames the scan, and with it the command.
+  if (input.isScan && next.untaggedCommand) {
+    const asTyped = scenarios.edited(next, scenarios.COMMAND, next.untaggedCommand);
+    next = { ...withFields(asTyped, [['redis.tags', 'on']]), untaggedCommand: undefined };
+  }
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };
   if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));

@@ -3,12 +3,13 @@
 import { REJECTED, fieldNames, hasField, valueOf } from '../base/fields.js';
 import { withInput } from './apply.js';
 import { blank, owned } from './own.js';
+import { withTypedBraces } from './reading.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./scenario.js').Field} Field */
 /**
- * @typedef {{type: 'edit', field: string, text: string, place?: string}
+ * @typedef {{type: 'edit', field: string, text: string, place?: string, untagged?: string}
  *   | {type: 'append', text: string, place?: string}
  *   | {type: 'workload', id: string, keys: Uint8Array | null}
  *   | {type: 'rearrange', link: string, order: number[], pairing?: Scenario['pairing']}
@@ -21,6 +22,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'paste-output', text: string, clientIds?: string}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
+ * `untagged` is the Redis command that the hash-tag switch has rewritten into `text`.
  * `describe` sets patterns and shares, and the literal keys if they change.
  * `type` is the text of the key editor, and `amend` the same keys with one line changed.
  */
@@ -34,10 +36,11 @@ const NAVIGATION = ['panel', ...scenarios.PREFERENCES];
 const marked = (scenario, fields) => ({ ...scenario, edited: [...new Set([...scenario.edited, ...fields])] });
 
 /** Another story or key starts a replay anew, and any other setting keeps its place. @param {Scenario} scenario @param {Extract<Change, {type: 'edit'}>} change */
-function edit(scenario, { field, text, place }) {
+function edit(scenario, { field, text, place, untagged }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
-  return marked(scenarios.edited(held, field, text), [field]);
+  const next = marked(scenarios.edited(held, field, text), [field]);
+  return field === scenarios.COMMAND ? { ...next, untaggedCommand: untagged } : next;
 }
 
 /** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */
@@ -55,7 +58,7 @@ function describe(scenario, { text, keys }) {
   const link = scenarios.linkOf(scenario);
   const hasOnlyPatterns = hasField(link, ['patterns']) && !hasField(link, ['rows']) && !scenario.data.rows;
   const next = keys || hasOnlyPatterns ? scenarios.withKeys(scenario, keys ?? '') : scenario;
-  return { ...scenarios.withLinkText(next, text), typed: [] };
+  return { ...scenarios.withLinkText(withTypedBraces(next, keys ?? text), text), typed: [] };
 }
 
 /** @param {Scenario} scenario @param {Change} change @returns {Scenario} */
@@ -83,7 +86,7 @@ export function changed(scenario, change) {
       return describe(scenario, change);
     case 'type': {
       const next = scenarios.without(scenarios.withoutRecords(scenario), [REJECTED]);
-      return marked(scenarios.withKeys(next, change.keys), ['rows']);
+      return marked(withTypedBraces(scenarios.withKeys(next, change.keys), change.keys), ['rows']);
     }
     case 'paste-output':
       return {

@@ -44,3 +44,17 @@ export function withEditedKeys(scenario, keys) {
   const lines = new Set((typeof keys === 'string' ? keys : new TextDecoder().decode(keys)).split('\n'));
   return withFields(next, [[TYPED, typed.filter((line) => lines.has(line)).join('\n')]]);
 }
+
+/** Ends a what-if that strips braces. Beside a chosen part, `off` only means "as typed". @param {Scenario} scenario */
+export function withoutStripping(scenario) {
+  const [tags, ...choices] = ['redis.tags', 'redis.part', 'redis.families'].map((field) =>
+    valueOf(linkOf(scenario), field),
+  );
+  return tags === 'off' && choices.join('') === '' ? withFields(scenario, [['redis.tags', '']]) : scenario;
+}
+
+/** The same, if the keys that are entered have a brace. @param {Scenario} scenario @param {Uint8Array | string} keys as text, or as link fields */
+export function withTypedBraces(scenario, keys) {
+  const hasBrace = typeof keys === 'string' ? /\{|%7B/i.test(keys) : keys.includes('{'.charCodeAt(0));
+  return hasBrace ? withoutStripping(scenario) : scenario;
+}

@@ -57,6 +57,7 @@ import { settledPairing } from './pairing.js';
  * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
  * @property {Data} data
  * @property {string} [clientIds] those of pasted consumers, which no link or export has
+ * @property {string} [untaggedCommand] the Redis command before the hash-tag switch rewrote it
  * @property {string[]} typed the lines that the user entered one by one, newest first
  * @property {'link' | 'typed' | 'file'} source where the keys came from; a paste counts as typed, and an edited file as a link
  * @property {string} statedFormat the key format that binary keys set, and that goes with them

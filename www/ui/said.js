@@ -12,9 +12,12 @@ const DRAWN = ['random', 'sticky', 'round-robin'];
 /** A key as it is shown: isolated from the direction of the text around it. @param {string} key */
 export const keyNode = (key) => el('bdi', { class: key === '' ? 'key empty' : 'key', title: key.length > 9 ? key : null }, key === '' ? '""' : key);
 
-/** A Redis key with its hashed part marked. @param {{before: string, hashed: string, after: string, blamed?: boolean}} key */
-export const redisKey = ({ before, hashed, after, blamed = false }) =>
-  el('bdi', { class: 'key', 'data-blamed': blamed }, before, el('span', { class: 'hashed' }, hashed), after);
+/** A Redis key with its hashed part marked, and its `assumed` prefix. @param {{before: string, hashed: string, after: string, blamed?: boolean, assumed?: string}} key */
+export function redisKey({ before, hashed, after, blamed = false, assumed = '' }) {
+  const [start, part] = before ? [before.slice(assumed.length), hashed] : ['', hashed.slice(assumed.length)];
+  const prefix = assumed ? [el('span', { class: 'assumed' }, assumed)] : [];
+  return el('bdi', { class: 'key', 'data-blamed': blamed }, ...prefix, start, el('span', { class: 'hashed' }, part), after);
+}
 
 /** @param {Piece} piece @param {Handle} [handle] @returns {string | Node} */
 function nodeOf(piece, handle) {

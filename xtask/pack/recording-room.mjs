@@ -2,6 +2,7 @@
 
 import { newSecrets } from '../../workshop/secrets.mjs';
 import { serve } from '../../workshop/server.mjs';
+import { saveSideBySide } from './recording-sheet.mjs';
 
 const KEYS = ['maple', 'birch', 'cedar', 'aspen', 'willow', 'rowan', 'alder'];
 const HEIGHT = 720;
@@ -37,10 +38,6 @@ export async function recordRoom(browser, path) {
   await shown.getByText(KEYS[1]).first().waitFor();
 
   const shots = await Promise.all([slide, shown].map((page) => page.screenshot()));
-  const images = shots.map((shot) => `<img src="data:image/png;base64,${shot.toString('base64')}">`);
-  const sheet = await browser.newPage();
-  const style = 'main{display:flex;gap:12px;width:max-content;padding:12px;background:#d5d9de}img{border-radius:8px}';
-  await sheet.setContent(`<style>${style}</style><main>${images.join('')}</main>`);
-  await sheet.locator('main').screenshot({ path });
+  await saveSideBySide(browser, shots, path);
   server.close().closeAllConnections();
 }

@@ -1,10 +1,11 @@
-// Records the README's pictures and the guide's screenshot from a served page: node xtask/pack/recording.mjs URL
+// Records the README's pictures and the manual's screenshots from a served page: node xtask/pack/recording.mjs URL
 // Needs Chromium, ffmpeg and the site in `dist`.
 
 import { execFileSync } from 'node:child_process';
 import { chromium } from '@playwright/test';
 
 import { recordRoom } from './recording-room.mjs';
+import { recordTags } from './recording-tags.mjs';
 
 const FRAMES_PER_SECOND = 8;
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium' });
@@ -54,6 +55,7 @@ const [download] = await Promise.all([
   records.locator('[data-act="save-gif"]').click(),
 ]);
 await download.saveAs('docs/records.gif');
+await recordTags(browser, process.argv[2], 'www/hash-tags.png');
 await recordRoom(browser, 'docs/room.png');
 await browser.close();
 

@@ -6,6 +6,7 @@ use super::{
     axis::Axis,
     load, names,
     selection::{self, Shown},
+    totals,
 };
 use crate::{
     chart::{geometry::clamp, is_narrow, scene::Font},
@@ -50,6 +51,8 @@ pub(super) struct Layout<'a> {
     pub row_height: f64,
     pub shown: Vec<Shown<'a>>,
     pub name_font: Font,
+    /// The rows below the blocks, if keys are omitted.
+    total_rows: f64,
     /// The right end of the slot numbers; `None` if a row has several slots.
     pub numbers_right: Option<f64>,
 }
@@ -93,7 +96,9 @@ impl<'a> Layout<'a> {
         let spare_for_bars = load::height(height, BAND_HEIGHT + PREFERRED_ROW_HEIGHT * all_rows);
         let bars_height = has_bars.then(|| clamp(spare_for_bars, MIN_BARS_HEIGHT, MAX_BARS_HEIGHT));
         let rows_top = bars_height.map_or(HEADER_HEIGHT, |bars| bars + BAND_HEIGHT);
-        let shown = selection::select(report, blocks, pin, is_one_row, (height - rows_top) / MIN_ROW_HEIGHT);
+        let total_rows = totals::rows(report, width);
+        let capacity = (height - rows_top) / MIN_ROW_HEIGHT;
+        let shown = selection::select(report, blocks, pin, is_one_row, [capacity, total_rows]);
         let mut layout = Self {
             axis,
             bars_height,
@@ -101,6 +106,7 @@ impl<'a> Layout<'a> {
             row_height: 0.0,
             shown,
             name_font,
+            total_rows,
             numbers_right: (!is_one_row).then_some(numbers_right),
         };
         layout.row_height = ((height - rows_top) / layout.rows(report).max(1.0)).min(MAX_ROW_HEIGHT);
@@ -114,7 +120,7 @@ impl<'a> Layout<'a> {
 
     /// The height of all rows, in rows.
     fn rows(&self, report: &Report) -> f64 {
-        selection::height(&self.shown) + f64::from(self.omits_keys(report))
+        selection::height(&self.shown) + if self.omits_keys(report) { self.total_rows } else { 0.0 }
     }
 
     /// The bottom of the last block.

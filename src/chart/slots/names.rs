@@ -3,10 +3,19 @@
 use alloc::string::String;
 
 use crate::{
-    chart::{geometry::Point, pen::Pen, scene::Font},
-    report::redis::{Block, Member, RedisKey},
+    chart::{
+        geometry::Point,
+        pen::Pen,
+        scene::{Dash, Font},
+    },
+    report::{
+        Report,
+        redis::{Block, Member, RedisKey},
+    },
     text::{shorten::columns, tagged},
 };
+
+const ASSUMED_DASH: Dash = Dash { length: 3.0, gap: 3.0 };
 
 /// The columns of the longest name. Each has room for braces, so that the axis stays in place when hash tags are toggled.
 pub(super) fn widest(blocks: &[Block], is_one_row: bool) -> usize {
@@ -27,15 +36,32 @@ pub(super) fn fit(key: &RedisKey, others: &[&str], available: usize) -> [String;
     tagged::fit([&key.before, &key.hashed, &key.after], others, available)
 }
 
-/// Writes a name with its hashed part underlined. A hash tag is also bold.
-pub(super) fn draw(pen: &mut Pen, (x, y): Point, font: Font, [before, hashed, after]: &[String; 3]) {
+/// The prefix that the user has not typed, in the name of an id's key; otherwise empty.
+pub(super) fn assumed_prefix<'a>(report: &'a Report, Member { input, key, .. }: &Member) -> &'a str {
+    let prefixes = report.assumed_prefixes().filter(|_| report.redis.ids().is_some());
+    let name = key.name().replace(['{', '}'], "");
+    prefixes.into_iter().flatten().find(|prefix| name.strip_prefix(prefix) == Some(input)).unwrap_or_default()
+}
+
+/// Writes a name with its hashed part underlined. A hash tag is also bold, and an `assumed` prefix is grey and dashed.
+pub(super) fn draw(pen: &mut Pen, (x, y): Point, font: Font, [before, hashed, after]: &[String; 3], assumed: &str) {
     let theme = pen.theme;
-    let (hashed_x, width) = (x + font.text_width(before), font.text_width(hashed));
     let underline_y = (y + 0.6 * font.size()).round();
-    if before.is_empty() {
-        pen.text_left((x, y), font, theme.ink, if hashed.is_empty() { "\"\"" } else { hashed });
-        return pen.rect(x, underline_y, width, 1.0, theme.edge);
+    let start = if before.is_empty() { hashed } else { before };
+    let assumed = if start.starts_with(assumed) { assumed } else { "" };
+    let typed_x = x + font.text_width(assumed);
+    if !assumed.is_empty() {
+        pen.dashed_hline(x, typed_x, underline_y + 0.5, 1.0, theme.edge, ASSUMED_DASH);
     }
+    if before.is_empty() {
+        let typed = &hashed[assumed.len()..];
+        if !assumed.is_empty() {
+            pen.text_left((x, y), font, theme.ink3, assumed);
+        }
+        pen.text_left((typed_x, y), font, theme.ink, if hashed.is_empty() { "\"\"" } else { typed });
+        return pen.rect(typed_x, underline_y, font.text_width(typed), 1.0, theme.edge);
+    }
+    let (hashed_x, width) = (x + font.text_width(before), font.text_width(hashed));
     pen.text_left((x, y), font, theme.ink3, before);
     pen.text_left((hashed_x, y), font.bold(), theme.ink, hashed);
     pen.text_left((hashed_x + width, y), font, theme.ink3, after);

@@ -6,12 +6,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{
-    layout::Layout,
-    motion::Motion,
-    names,
-    selection::{self, Shown},
-};
+use super::{layout::Layout, motion::Motion, names, selection::Shown, totals};
 use crate::{
     chart::{
         geometry::{Point, Rect},
@@ -27,7 +22,7 @@ use crate::{
         panel::redis::hot_slot,
         redis::{Block, Member},
     },
-    text::labels::{fill, fill_all},
+    text::labels::fill,
 };
 
 const DOT_RADIUS: f64 = 5.0;
@@ -64,7 +59,9 @@ pub(super) fn draw(pen: &mut Pen, layout: &Layout, report: &Report, states: &Sta
         top = bottom;
     }
     if layout.omits_keys(report) {
-        pen.text_left((0.0, top + layout.row_height / 2.0), Font::LABEL, pen.theme.ink3, &rows.count(pen));
+        for (row, line) in (0..).zip(totals::lines(pen, report, &layout.shown)) {
+            pen.text_left((0.0, top + layout.row_height * (f64::from(row) + 0.5)), Font::LABEL, pen.theme.ink2, &line);
+        }
     }
 }
 
@@ -125,7 +122,8 @@ impl Rows<'_> {
             let id = key_labels::fit(self.report, names::of_block(block), layout.name_columns());
             return pen.text_left((0.0, y), font, pen.theme.ink, &id);
         };
-        names::draw(pen, (0.0, y), font, &names::fit(&member.key, &self.names, layout.name_columns()));
+        let name = names::fit(&member.key, &self.names, layout.name_columns());
+        names::draw(pen, (0.0, y), font, &name, names::assumed_prefix(self.report, member));
         let number_font = if pen.is_narrow() { Font::STRONG } else { Font::MEDIUM };
         pen.text_right((right, y), number_font, color, &member.key.slot.to_string());
     }
@@ -175,25 +173,6 @@ impl Rows<'_> {
             }
             Some(_) => pen.match_icon((x, y), SIGN_RADIUS - 0.5),
         }
-    }
-
-    /// How many of the groups or keys are shown.
-    fn count(&self, pen: &Pen) -> String {
-        let (labels, redis, shown) = (&pen.look.labels, &self.report.redis, &self.layout.shown);
-        let groups = redis.tagging.as_ref().map_or(0, |tagging| tagging.groups);
-        let shown_groups = shown.iter().filter(|one| !one.block.part.is_empty()).count() as u32;
-        let (template, counts) = if shown_groups < groups && !redis.is_small() {
-            (labels.groups_shown(), [shown_groups, groups])
-        } else {
-            let template = if self.report.settings.literal_keys && redis.ids().is_none() {
-                labels.keys_shown()
-            } else {
-                labels.shown_of()
-            };
-            (template, [selection::input_keys(shown), redis.input_keys()])
-        };
-        let [shown, all] = counts.map(|count| number::count(count, labels));
-        fill_all(template, &[("n", &shown), ("m", &all)])
     }
 }
 

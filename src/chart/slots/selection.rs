@@ -70,6 +70,11 @@ pub(super) fn input_keys(shown: &[Shown]) -> u32 {
     ids.iter().filter(|id| **id != YourKey::ID).count() as u32
 }
 
+/// Whether a block has more than the reader's key.
+pub(super) fn has_listed_key(block: &Block) -> bool {
+    block.members.iter().any(|member| member.id != YourKey::ID)
+}
+
 /// Whether each of the scenario's keys is in one of these blocks, with a row or among the further keys of a group.
 pub(super) fn has_all_keys<'a>(report: &Report, blocks: impl Iterator<Item = &'a Block>) -> bool {
     let keys = |block: &Block| {
@@ -90,13 +95,13 @@ struct Rank {
     weight: Reverse<u64>,
 }
 
-/// The blocks that fit in `capacity` rows, in their order. If it omits any, one row stays free to say so.
+/// The blocks that fit in `capacity` rows, in their order. If it omits any, `total_rows` stay free to say so.
 pub(super) fn select<'a>(
     report: &Report,
     blocks: &'a [Block],
     pin: Option<u32>,
     is_one_row: bool,
-    capacity: f64,
+    [capacity, total_rows]: [f64; 2],
 ) -> Vec<Shown<'a>> {
     let whole: Vec<_> = blocks.iter().map(|block| Shown::whole(block, is_one_row)).collect();
     let is_complete = has_all_keys(report, blocks.iter());
@@ -106,7 +111,7 @@ pub(super) fn select<'a>(
     let wanted = wanted_keys(report, pin);
     let first_family = blocks.iter().find_map(|block| block.family);
     let has_several_families = blocks.iter().any(|block| block.family.is_some() && block.family != first_family);
-    let mut spare = capacity - 1.0;
+    let mut spare = capacity - total_rows;
     let mut chosen = Vec::new();
     for index in ranked(report, blocks, &wanted) {
         let block = &blocks[index];
@@ -122,7 +127,7 @@ pub(super) fn select<'a>(
     }
     // Once every block has its place, folded groups take the rest.
     if chosen.len() == blocks.len() {
-        spare += f64::from(is_complete);
+        spare += if is_complete { total_rows } else { 0.0 };
         for (_, shown) in chosen.iter_mut().filter(|(_, shown)| shown.hidden() > 0) {
             let unfolded = Shown::folded(shown.block, shown.members.len() + spare as usize, &wanted);
             spare -= unfolded.height() - shown.height();

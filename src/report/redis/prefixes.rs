@@ -15,7 +15,7 @@ impl Report {
     }
 
     /// The prefixes of the ids, unless the user has changed them.
-    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    #[cfg(any(test, feature = "chart"))]
     pub(crate) fn assumed_prefixes(&self) -> Option<[&str; 2]> {
         let in_settings = [&self.settings.pattern_a, &self.settings.pattern_b];
         let patterns = self.redis.ids().map_or(in_settings, |ids| ids.patterns.each_ref()).map(|pattern| &**pattern);

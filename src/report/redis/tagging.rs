@@ -1,11 +1,11 @@
 //! The hash-tag what-if for complete Redis keys: which keys share a part, and where they would be with that part in braces.
 
-use alloc::{collections::BTreeSet, rc::Rc, string::String, sync::Arc, vec::Vec};
+use alloc::{boxed::Box, collections::BTreeSet, rc::Rc, string::String, sync::Arc, vec::Vec};
 
 use serde::Serialize;
 
 use super::{
-    Block, Owners,
+    Block, CommandReport, Owners, Placements, command,
     families::{Basis, Objection, Plan, Profile, key_at},
     ids::Names,
     slots::SlotsByStrategy,
@@ -95,6 +95,20 @@ pub struct TaggingReport {
     /// Whether the user has picked a part that may have few values, such as a region.
     #[serde(skip)]
     pub(crate) is_other_part: bool,
+    /// The number of keys that have a tag as they are typed, and of the others.
+    #[serde(skip)]
+    pub(crate) typed_tags: u32,
+    #[serde(skip)]
+    pub(crate) without_typed_tag: u32,
+    /// The number of split groups whose slots are all on one master.
+    #[serde(skip)]
+    pub(crate) split_on_one_master: u32,
+    /// The number of keys with a space at either end.
+    #[serde(skip)]
+    pub(crate) padded_keys: u32,
+    /// The replies to the user's commands under the typed names, if a tag gathers all ids.
+    #[serde(skip)]
+    pub(crate) typed_command: Option<Box<CommandReport>>,
     /// The number of keys whose existing tag would change or go.
     #[serde(skip)]
     pub(crate) retagged: u32,
@@ -149,6 +163,11 @@ impl TaggingReport {
         }
         let groups = || self.blocks.iter().filter(|block| block.keys > 1);
         [groups().count(), groups().filter(|block| block.slot.is_none()).count()].map(|count| count as u32)
+    }
+
+    /// A family with an id whose keys all get one tag, without its braces.
+    pub(crate) fn gathered_family(&self) -> Option<&str> {
+        self.families.iter().find_map(|row| row.gathered.as_deref()).filter(|_| self.is_on && self.renamed > 0)
     }
 
     /// The first row that is tagged on a guess.
@@ -376,9 +395,13 @@ impl WhatIf {
         &self.today.slots
     }
 
-    pub fn report(&self, scenario: &Scenario, owners: &Owners, pinned: Option<u32>) -> TaggingReport {
+    pub fn report(&self, scenario: &Scenario, owners: &Owners, placements: &Placements) -> Resumable<TaggingReport> {
         let (rows, Self { plan, listing, groups, renamed, .. }) = (&*self.keys, self);
-        let pinned = pinned.and_then(|row| self.names.as_ref().map_or(Some(row), |names| names.name_row(row)));
+        let cluster = scenario.redis.cluster();
+        let split_on_one_master =
+            renamed.split_on_one_master(rows, (&self.selector, &self.rename), &cluster, placements.budget)?;
+        let pinned =
+            placements.pinned_row.and_then(|row| self.names.as_ref().map_or(Some(row), |names| names.name_row(row)));
         let preselected = key_parts::suggested(plan);
         let picked = scenario.tagging().part;
         let part = picked.unwrap_or(preselected);
@@ -402,7 +425,7 @@ impl WhatIf {
             slot: renamed.spreads[index as usize].slot(),
             members: self.members(rows, &groups.members[&index]),
         };
-        TaggingReport {
+        let mut report = TaggingReport {
             is_on: self.is_on,
             part: part.id(),
             preselected: preselected.id(),
@@ -435,7 +458,16 @@ impl WhatIf {
             is_auto: scenario.reads_each_key(),
             grouped_keys: groups.shared_keys,
             reader_key,
+            typed_tags: groups.tagged,
+            without_typed_tag: groups.keys - groups.tagged,
+            split_on_one_master,
+            padded_keys: groups.padded,
+            typed_command: None,
+        };
+        if report.gathered_family().is_some() && scenario.redis.command.is_some() {
+            report.typed_command = Some(command::report(&scenario.effective_redis(), &cluster, owners, None).into());
         }
+        Ok(report)
     }
 
     fn members(&self, rows: &Table, ids: &[u32]) -> Vec<GroupMember> {

@@ -104,14 +104,16 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
 /// What to do about a problem that has no ready-made fix; `None` if there is no problem.
 fn advice(voice: &Voice) -> Option<String> {
     let Report { redis, settings, .. } = voice.report;
+    let typed_command = redis.tagging.as_ref().and_then(|tagging| tagging.typed_command.as_ref());
     let message = match answer(voice.report) {
+        // It runs only because one slot has all ids.
+        RedisAnswer::CommandsAccepted => rejected_command_advice(typed_command?)?,
         // The commands need these tags.
         _ if !redis.command.is_typed() && redis.tagging.as_ref().is_some_and(|tagging| tagging.replay.is_some()) => {
             return None;
         }
         RedisAnswer::NoKeys
         | RedisAnswer::NeedsKeys
-        | RedisAnswer::CommandsAccepted
         | RedisAnswer::WatchSharesMaster
         | RedisAnswer::RunsSeparately
         | RedisAnswer::CommandsSkipped

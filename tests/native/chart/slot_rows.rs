@@ -181,6 +181,35 @@ fn the_switch_keeps_each_row_in_its_place() {
 }
 
 #[test]
+fn a_long_list_gets_the_totals_of_all_its_groups() {
+    let cases: [(&[&str], &str, &str); 4] = [
+        (&["user:*:cart", "user:*:name", "user:*:mail"], "", "groups"),
+        (&["user:*:cart", "user:*:name", "user:*:mail"], "redis.tags=on", "groups"),
+        (&["*"], "redis.keys=patterns&redis.a=user:<key>&redis.b=cart:<key>", "pairs"),
+        (&["*"], "redis.keys=auto", "pairs"),
+    ];
+    for (templates, fields, noun) in cases {
+        let of_id = |id: u32, templates: &[&str]| -> Vec<_> {
+            templates.iter().map(|template| template.replace('*', &id.to_string())).collect()
+        };
+        let keys: Vec<_> = (100..400).flat_map(|id| of_id(id, templates)).collect();
+        let report = evaluate(&keys, &format!("masters=3&{fields}"));
+        let names = if templates.len() > 1 { templates } else { &["user:*", "cart:*"] };
+        let on_one_master = (100..400).filter(|id| {
+            let master = |name: &String| [5460, 10922].iter().filter(|end| slot(name.as_bytes()).get() > **end).count();
+            of_id(*id, names).iter().map(master).collect::<BTreeSet<_>>().len() == 1
+        });
+        let [one_slot, one_master] = if fields == "redis.tags=on" { [300, 0] } else { [0, on_one_master.count()] };
+        let texts = texts(Chart::Slots, &report, &Told("height=400").look(Chart::Slots, PAGE));
+        let totals = format!(
+            " of 300 {noun} shown · {one_slot} in one slot · {one_master} in several slots of one master · {} on several masters",
+            300 - one_slot - one_master
+        );
+        assert!(texts.iter().any(|(text, _)| text.ends_with(&totals)), "{totals} in {texts:?}");
+    }
+}
+
+#[test]
 fn a_few_typed_keys_get_their_result() {
     let forgotten = ["user:{42}:profile", "user:{42}:cart", "user:42:orders"];
     let twins = ["market:{BBCA}", "notif:{BBCA}", "market:BBCA", "notif:BBCA"];

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use copartition::{
     redis::{hashed_range, slot},
     report::{Report, redis::FamilyRow, report_listing},
-    scenario::link,
+    say::{Voice, Words},
+    scenario::{Lang, link},
 };
 use proptest::{collection::vec, prelude::*, sample::select};
 
@@ -175,6 +176,20 @@ fn each_rival_part_has_the_load_that_choosing_it_gives() {
         assert_eq!(choice.busiest_master, busiest);
         assert!(chosen.link.contains(&format!("redis.families={}", choice.value)));
     }
+}
+
+#[test]
+fn keys_that_end_in_a_space_get_the_same_question_and_a_warning() {
+    let padded = |template| tenants(template).iter().map(|key| format!("{key}%20")).collect::<Vec<_>>();
+    let keys = padded("org:#:user:*:cart org:#:user:*:prefs");
+    let suggested = evaluate(&keys, "");
+    assert!(text(&suggested).starts_with("Tags would keep 59 groups together. By user or by org?"));
+    let caveat = Voice::new(&suggested, &Words::of(Lang::En)).assumptions().plain();
+    assert!(caveat.contains("118 keys start or end with a space"), "{caveat}");
+    let by_org = &rows(&suggested)[0].choices[1].value;
+    assert_eq!(by_org, "org:{<id>}:user:<id>:cart<space>");
+    let chosen = evaluate(&keys, &format!("redis.families={by_org}"));
+    assert!(new_names(&chosen).values().all(|name| name.starts_with("org:{")));
 }
 
 #[test]

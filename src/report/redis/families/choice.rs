@@ -6,7 +6,8 @@ use core::ops::Range;
 use super::{ID, NAME, entities::Family, formats, is_placeholder, parts::always_separates};
 use crate::scenario::tagging::BareKey;
 
-const PLACEHOLDERS: [(&str, u8); 3] = [("<id>", ID), ("<time>", ID), ("<name>", NAME)];
+const SPACE: &str = "<space>";
+const PLACEHOLDERS: [(&str, u8); 4] = [("<id>", ID), ("<time>", ID), ("<name>", NAME), (SPACE, b' ')];
 
 pub(super) struct Choice {
     template: Vec<u8>,
@@ -89,7 +90,13 @@ pub(super) fn write(family: &Family, tag: Option<&Range<usize>>) -> String {
     String::from_utf8_lossy(&text).into_owned()
 }
 
-/// The same with any name as the tag.
+/// A template as an entry of a link field, which is trimmed.
+pub(super) fn entry(template: &str) -> String {
+    let template = template.strip_prefix(' ').map_or_else(|| template.into(), |rest| [SPACE, rest].concat());
+    template.strip_suffix(' ').map_or_else(|| template.clone(), |rest| [rest, SPACE].concat())
+}
+
+/// A family's template with any name as the tag.
 pub(super) fn write_any_name(family: &Family, tag: &Range<usize>) -> String {
     let mut text = write(family, Some(tag));
     if let Some((start, end)) = text.find('{').zip(text.find('}')).filter(|(start, end)| start < end) {

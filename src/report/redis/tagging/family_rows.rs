@@ -59,6 +59,9 @@ pub struct FamilyRow {
     /// The command that links its keys, or is to be split; may be empty.
     #[serde(skip)]
     pub(crate) command: String,
+    /// One of its families that has an id, if commands give all their keys one tag.
+    #[serde(skip)]
+    pub(crate) gathered: Option<String>,
 }
 
 /// A part of the example key of a [`FamilyRow`].
@@ -217,6 +220,9 @@ impl Listing {
                 group: heaviest.map(group),
                 reason: row.reason,
                 command: row.command.clone(),
+                gathered: matches!(row.reason, Reason::OneTag | Reason::Prefixed)
+                    .then(|| row.families.iter().find_map(|family| self.plan.template_with_id(*family)))
+                    .flatten(),
             };
             let state = match row {
                 _ if row.asks() => "asks",

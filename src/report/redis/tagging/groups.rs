@@ -7,8 +7,9 @@ use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
     order::OrderBy,
-    redis::Slot,
+    redis::{Slot, cluster::Cluster},
     report::redis::{
+        Owners,
         counter::Counter,
         families::{COST_PER_KEY, Tag, key_at},
         slots::SlotsByStrategy,
@@ -19,6 +20,8 @@ use crate::{
 
 /// Renaming a key takes about as long as hashing this many.
 const COST_PER_ROW: usize = 3;
+/// Looking up the masters of this many keys takes about as long as hashing one.
+const STRAYS_PER_HASH: usize = 4;
 const LISTED_GROUPS: usize = 12;
 const LISTED_MEMBERS: usize = 48;
 
@@ -35,7 +38,10 @@ pub(super) struct Groups {
     /// The number of keys that are not null.
     pub keys: u32,
     pub without_part: u32,
-    has_tags: bool,
+    /// The number of keys with a hash tag.
+    pub tagged: u32,
+    /// The number of keys with a space at either end.
+    pub padded: u32,
     /// The number of groups with several keys.
     pub shared: u32,
     /// The number of their keys.
@@ -108,7 +114,8 @@ impl Groups {
         let key = key_at(rows, row)?;
         self.keys += 1;
         let (bare, tag) = (BareKey::new(&key), selector.find(&key));
-        self.has_tags |= bare.tag.is_some();
+        self.tagged += u32::from(bare.tag.is_some());
+        self.padded += u32::from(key.starts_with(b" ") || key.ends_with(b" "));
         self.without_part += u32::from(tag.is_none());
         let Tag { range, prefix, kind, family } = tag?;
         let text = prefix.as_ref().map_or(&bare.name[range.clone()], |prefix| prefix.as_bytes());
@@ -162,7 +169,8 @@ impl Groups {
 pub(super) enum Spread {
     Empty,
     OneSlot(Slot),
-    Split,
+    /// With the slot of its first key.
+    Split(Slot),
 }
 
 impl Spread {
@@ -184,6 +192,8 @@ pub(super) struct Renamed {
     /// For each group.
     pub spreads: Vec<Spread>,
     pub split: u32,
+    /// The group and the slot of each key that is not in the slot of its group's first.
+    strays: Vec<(u32, Slot)>,
 }
 
 impl Renamed {
@@ -197,7 +207,7 @@ impl Renamed {
         static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
         // The suggested tags avoid the names that are taken.
         let is_suggested = matches!(rename, Rename::Tag(Selector::Families(plan)) if !plan.has_choice());
-        let can_collide = groups.has_tags && *rename != Rename::Keep && !is_suggested;
+        let can_collide = groups.tagged > 0 && *rename != Rename::Keep && !is_suggested;
         let start = || {
             Ok(Self {
                 rows_done: 0,
@@ -208,6 +218,7 @@ impl Renamed {
                 collisions: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
                 split: 0,
+                strays: Vec::new(),
             })
         };
         RENAMED.run((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed| {
@@ -253,11 +264,34 @@ impl Renamed {
         let spread = &mut self.spreads[group as usize];
         match *spread {
             Spread::Empty => *spread = Spread::OneSlot(slot),
-            Spread::OneSlot(first) if first != slot => {
-                *spread = Spread::Split;
-                self.split += 1;
+            Spread::OneSlot(first) | Spread::Split(first) if first != slot => {
+                self.split += u32::from(*spread == Spread::OneSlot(first));
+                *spread = Spread::Split(first);
+                self.strays.push((group, slot));
             }
             _ => {}
         }
+    }
+
+    /// The number of split groups that one master holds. `names` are those that gave `self`.
+    pub fn split_on_one_master(
+        &self,
+        rows: &Table,
+        (selector, rename): (&Selector, &Rename),
+        cluster: &Cluster,
+        budget: &Budget,
+    ) -> Resumable<u32> {
+        static ON_ONE_MASTER: Job<(Selector, Rename, Cluster), u32> = Job::with_cache_size(2);
+        let at = (rows.cache(), (selector.clone(), rename.clone(), cluster.clone()));
+        let count = ON_ONE_MASTER.once(at, budget, self.strays.len() / STRAYS_PER_HASH, || {
+            let (owners, mut spans_masters) = (Owners(cluster.owners()), vec![false; self.spreads.len()]);
+            for &(group, slot) in &self.strays {
+                if let Spread::Split(first) = self.spreads[group as usize] {
+                    spans_masters[group as usize] |= !owners.have_one_master(&[first, slot]);
+                }
+            }
+            Ok(self.split - spans_masters.into_iter().filter(|spans| *spans).count() as u32)
+        })?;
+        Ok(*count)
     }
 }

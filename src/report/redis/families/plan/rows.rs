@@ -7,7 +7,7 @@ use super::{Affixes, Plan, Reason, Subject, contains};
 use crate::{
     order::OrderBy,
     report::redis::families::{
-        Basis,
+        Basis, ID,
         choice::{self, Choice},
         entities::{Family, Variable},
         parts,
@@ -121,6 +121,12 @@ impl Plan {
         self.prefix(index).map(|prefix| format!("{{{prefix}}}:")).unwrap_or_default() + &template
     }
 
+    /// A family's template without any tag; `None` unless it has an id.
+    pub fn template_with_id(&self, index: u16) -> Option<String> {
+        let family = self.family(index);
+        family.template.contains(&ID).then(|| choice::write(family, None))
+    }
+
     /// The tag that is put before a family's keys.
     pub fn prefix(&self, index: u16) -> Option<&str> {
         let decision = &self.decisions[usize::from(index)];
@@ -163,12 +169,12 @@ impl Plan {
             let noun = Some(family.noun(variable)).filter(|noun| !noun.is_empty());
             Some(Alternative {
                 name: noun.unwrap_or(&key.split.bare.name[range.clone()]).into(),
-                template: choice::write(family, Some(&tag)),
+                template: choice::entry(&choice::write(family, Some(&tag))),
                 example: key.split.bare.with_tag(range),
                 groups: entity.shared,
                 largest: entity.largest,
                 is_chosen: row.reason.adds_tag() && decision.subject == Some(Subject::Entity(variable.entity)),
-                choices: self.choosing(row, Vec::from([choice::write(family, Some(&tag))]))?,
+                choices: self.choosing(row, &[choice::write(family, Some(&tag))])?,
             })
         };
         variables.into_iter().map(alternative).collect()
@@ -179,11 +185,12 @@ impl Plan {
     }
 
     /// The user's choices with new ones instead of those about this row; `None` if a link cannot hold them.
-    fn choosing(&self, row: &Row, added: Vec<String>) -> Option<Vec<String>> {
+    fn choosing(&self, row: &Row, added: &[String]) -> Option<Vec<String>> {
         let is_about_row = |text: &&String| {
             let choice = Choice::parse(text);
             row.families.iter().any(|family| choice.wish(self.family(*family)).is_some())
         };
+        let added = added.iter().map(|template| choice::entry(template));
         let choices: Vec<_> = self.choices.iter().filter(|text| !is_about_row(text)).cloned().chain(added).collect();
         (choices.len() <= MAX_FAMILY_CHOICES && choices.iter().all(|text| is_family_choice(text))).then_some(choices)
     }
@@ -210,7 +217,7 @@ impl Plan {
                 (false, _) => Some(self.entries_for(key.family, &tag)),
             };
             let is_variable = variable.is_some_and(|variable| !variable.is_time);
-            Button { range, is_tagged, is_variable, choices: added.and_then(|added| self.choosing(row, added)) }
+            Button { range, is_tagged, is_variable, choices: added.and_then(|added| self.choosing(row, &added)) }
         };
         Some((key.family as u16, parts::split(&family.template).into_iter().map(button).collect()))
     }
