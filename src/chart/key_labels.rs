@@ -28,6 +28,12 @@ pub(super) fn fit(report: &Report, key: &str, max_columns: usize) -> String {
     distinct::shorten(visible(key), report.listed_keys(), max_columns)
 }
 
+/// A key of the replay, which may be too light to be listed; `None` if it must be left out.
+pub(crate) fn in_replay(report: &Report, key: &str, max_columns: usize) -> Option<String> {
+    let replayed = report.records.iter().flat_map(|records| &records.lookups).flat_map(|row| [&row.key, &row.key_b]);
+    distinct::label(visible(key), report.listed_keys().chain(replayed.filter_map(Option::as_deref)), max_columns)
+}
+
 fn visible(key: &str) -> &str {
     if key.is_empty() { "\"\"" } else { key }
 }

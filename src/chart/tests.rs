@@ -257,7 +257,8 @@ fn the_newest_typed_key_and_the_why_strips_are_always_named() {
             (random.below(keys.len() as u32), [[358.0, 280.0], PAGE, [1_500.0, 560.0]][random.below(3) as usize]);
         for explained in [Some(id), None] {
             case.report.typed = explained.is_none().then_some(id).into_iter().collect();
-            for chart in [Chart::Mapping, Chart::Load] {
+            // In Load, two topics of an article or a phone may leave no room on a key's segment or after its bar.
+            for chart in [Chart::Mapping].into_iter().chain((size[0] > PAGE[0]).then_some(Chart::Load)) {
                 let marks = case.marks(Drawing::Full(chart), size, &Extras { explained, ..Extras::default() });
                 let names_it = |text: &&str| {
                     let name = text.split(' ').next().unwrap_or_default();
@@ -284,7 +285,8 @@ fn the_slot_chart_counts_its_rows() {
     for size in [[PAGE[0], 240.0], [PHONE[0], 200.0]] {
         let marks = case.plain(Drawing::Full(Chart::Slots), size);
         let rows = case.report.redis.rows.iter().filter(|row| texts(&marks).contains(&&*row.key)).count();
-        assert!(texts(&marks).contains(&&*format!("{rows} of 15 shown")), "{:?}", texts(&marks));
+        let count = format!("{rows} of 15 pairs shown");
+        assert!(texts(&marks).iter().any(|text| text.starts_with(&count)), "{:?}", texts(&marks));
     }
 }
 

@@ -21,12 +21,8 @@ pub(super) fn beside(voice: &Voice, key: &str, others: &[&str]) -> Text {
     if columns(key) <= width {
         return Text::key(key);
     }
-    let others: Vec<_> =
-        others.iter().copied().chain(voice.report.listed_keys()).filter(|other| *other != key).collect();
-    // A JSON key has braces too, but often ends in its id.
-    let around_tag = tagged::parts(key, &others, width).filter(|_| !key.contains('"')).map(|parts| parts.concat());
-    let label = around_tag.filter(|label| !others.iter().any(|other| distinct::could_be(label, other)));
-    Text::key(&label.unwrap_or_else(|| distinct::shorten(key, others, width)))
+    let others: Vec<_> = others.iter().copied().chain(voice.report.listed_keys()).collect();
+    Text::key(&tagged::shorten(key, &others, width))
 }
 
 /// "a", "a and b", "a, b and c" or "a, b and 5 more". Long keys keep the part that tells them apart.

@@ -135,10 +135,10 @@ mod tests {
         };
         let transfer = "MULTI%0ADECRBY wallet:111:balance 5%0AINCRBY wallet:222:balance 5%0AEXEC";
         let ((sign, tone, lead, advice), untagged) = (said(transfer, "on"), said(transfer, ""));
-        assert_eq!((sign, tone, untagged.0), ("random", "on", "off"));
+        assert_eq!((sign, tone, untagged.0), ("luck", "on", "hot"));
         assert_eq!(lead, "With this tag, every wallet:<id>:balance would be in one slot.");
         assert!(advice.is_some() && advice == untagged.3, "{advice:?}");
-        assert_eq!(said("RENAME cart:17 archive:x9y8", "on").0, "random");
+        assert_eq!(said("RENAME cart:17 archive:x9y8", "on").0, "luck");
         assert_eq!([said("RENAME cart:17 archive:17", "on").0, said("RENAME jobs:new jobs:old", "on").0], ["on"; 2]);
     }
 

@@ -91,23 +91,32 @@ impl SaidWhy {
 
     /// Shortens each key to `max_columns`, and keeps what tells it from the strip's other key and from those that the report lists.
     pub(crate) fn shorten_keys(&mut self, report: &Report, max_columns: usize) {
-        let mut names: Vec<_> = self.branches.iter().flat_map(|branch| &branch.keys).map(Text::plain).collect();
-        if report.panel() == Panel::Redis {
-            names.extend(report.redis.rows.iter().flat_map(|row| &row.keys).map(RedisKey::name));
+        let own: Vec<_> = self.branches.iter().flat_map(|branch| &branch.keys).map(Text::plain).collect();
+        let listed: Vec<_> = if report.panel() == Panel::Redis {
+            report.redis.rows.iter().flat_map(|row| &row.keys).map(RedisKey::name).collect()
         } else {
-            names.extend(report.listed_keys().map(String::from));
+            report.listed_keys().map(String::from).collect()
+        };
+        let names: Vec<_> = own.iter().chain(&listed).map(String::as_str).collect();
+        let mut keys: Vec<_> = self.branches.iter_mut().flat_map(|branch| &mut branch.keys).collect();
+        // Where a label cannot differ from all names, it differs from the one beside it.
+        let label = |key: &Text| shortened(key, &names, max_columns).plain();
+        let are_alike = matches!(&keys[..], [one, other, ..] if one != other && label(one) == label(other));
+        let others = if are_alike { &names[..own.len()] } else { &names };
+        for key in &mut keys {
+            **key = shortened(key, others, max_columns);
         }
-        let others: Vec<_> = names.iter().map(String::as_str).collect();
-        for text in self.branches.iter_mut().flat_map(|branch| &mut branch.keys) {
-            *text = match text.pieces() {
-                [Piece::Key { key, .. }] => Text::key(&distinct::shorten(key, others.iter().copied(), max_columns)),
-                [Piece::Redis { before, hashed, after, .. }] => {
-                    let [before, hashed, after] = tagged::fit([before, hashed, after], &others, max_columns);
-                    Piece::Redis { before, hashed, after, blamed: false }.into()
-                }
-                _ => continue,
-            };
+    }
+}
+
+fn shortened(key: &Text, others: &[&str], max_columns: usize) -> Text {
+    match key.pieces() {
+        [Piece::Key { key, .. }] => Text::key(&distinct::shorten(key, others.iter().copied(), max_columns)),
+        [Piece::Redis { before, hashed, after, .. }] => {
+            let [before, hashed, after] = tagged::fit([before, hashed, after], others, max_columns);
+            Piece::Redis { before, hashed, after, blamed: false }.into()
         }
+        _ => key.clone(),
     }
 }
 

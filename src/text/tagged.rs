@@ -18,7 +18,7 @@ fn split(key: &str) -> Option<[&str; 3]> {
 /// A key in `max_columns`, as the text up to its tag, the tag, and the rest. `None` without a tag, or without room for the braces.
 ///
 /// The tag is shortened last. Before that, room goes to the side that tells the key from `others` with the same tag.
-pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[String; 3]> {
+fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[String; 3]> {
     let own @ [before, tag, after] = split(key)?;
     let others: Vec<_> = others.iter().filter_map(|other| split(other)).collect();
     let [min_before, min_after] = [before, after].map(|side| columns(side).min(1));
@@ -41,6 +41,18 @@ pub(crate) fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[S
     };
     let after_room = wanted_after.max(spare.saturating_sub(columns(before))).min(columns(after));
     Some([format!("{}{{", fit(0, spare - after_room)), short_tag, format!("}}{}", fit(2, after_room))])
+}
+
+/// A key in `max_columns` that differs from `others`, with its tag if there is room.
+pub(crate) fn shorten(key: &str, others: &[&str], max_columns: usize) -> String {
+    if columns(key) <= max_columns {
+        return key.into();
+    }
+    let others: Vec<_> = others.iter().copied().filter(|other| *other != key).collect();
+    // A JSON key has braces too, but often ends in its id.
+    let around_tag = parts(key, &others, max_columns).filter(|_| !key.contains('"')).map(|parts| parts.concat());
+    let label = around_tag.filter(|label| !others.iter().any(|other| distinct::could_be(label, other)));
+    label.unwrap_or_else(|| distinct::shorten(key, others, max_columns))
 }
 
 /// Like [`parts`], for the text before, in and after the hashed part of any Redis key. Without a tag, the whole key is hashed.

@@ -6,9 +6,12 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::View;
-use crate::report::{
-    KeyRow,
-    list::window::{KeyQuery, KeyWindow},
+use crate::{
+    chart::key_labels,
+    report::{
+        KeyRow,
+        list::window::{KeyQuery, KeyWindow},
+    },
 };
 
 #[wasm_bindgen]
@@ -16,6 +19,12 @@ impl View {
     /// Some rows of the list of all keys, of those that contain a text, or of those of a selected mark.
     pub fn keys(&self, query: &Ts<KeyQuery>) -> Result<Ts<KeyWindow>, JsError> {
         self.report.window(&self.scenario, &query.to_rust()?).into_ts().map_err(JsError::from)
+    }
+
+    /// A key of the replay in so many monospace columns; `undefined` if they are too few to tell it from the others.
+    #[wasm_bindgen(js_name = replayLabel)]
+    pub fn replay_label(&self, key: &str, columns: usize) -> Option<String> {
+        key_labels::in_replay(&self.report, key, columns)
     }
 
     /// Lets charts and text show the keys with these ids, however light they are, instead of those of the previous call.

@@ -154,7 +154,6 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await page.keyboard.press("End");
   await expect(select(page, "join")).toHaveValue("none");
   await expect(sentence(page)).toContainText("3 of 9 consumers are idle, although there are 12 partitions.");
-  await expect(page.locator('.view [data-field="joined"]')).not.toBeChecked();
   await disclose(page, "checks");
   await expect(page.locator(".lights li")).toHaveText([/all consumers active\?/, /even load\?/]);
   await expect(page.locator(".keyview")).not.toContainText("different consumers");
@@ -169,10 +168,10 @@ test("consumers: a group that joins nothing is asked for work and balance alone"
   await expect(measure(page, "idle")).toHaveText("0 of 9");
   expect(Object.keys((await table(page, "consumers"))[0])).toEqual(["member", "a", "b", "weight", "share"]);
   await axe(page);
-  // In other panels nothing has to line up, and only the checkbox remains.
+  // In other panels nothing has to line up.
   await panel(page, "alignment");
   await expect(sentence(page)).toContainText("The topics are not joined, so partitions need not match.");
-  await expect(select(page, "join")).toBeHidden();
+  await expect(select(page, "join")).toHaveValue("none");
 });
 
 test("consumers: a share group has no numbers, and says what to take for a join", { tag: "@full" }, async ({ page }) => {
@@ -189,7 +188,7 @@ test("consumers: a share group has no numbers, and says what to take for a join"
   await axe(page);
   await select(page, "join").selectOption("none");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "members-share");
-  await page.getByRole("checkbox", { name: "Joined by key" }).check();
+  await select(page, "join").selectOption("keyed");
   await applyFix(page);
   await expect(select(page, "assignor")).toHaveValue("range");
   await expect(verdict(page)).toHaveAttribute("data-verdict", "pairs-together");

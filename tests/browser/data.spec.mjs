@@ -96,7 +96,7 @@ test("records by partition are opened like a file, and another count says what i
   const pairs = "v1:a=6&b=8,b,records\n0,0,30\n0,2,50\n5,5,20\n";
   await page.locator('input[type="file"]').first().setInputFiles({ name: "pairs.csv", mimeType: "text/csv", buffer: Buffer.from(pairs) });
   await expect(page.locator(".origin .tag")).toHaveText("Your scenario");
-  await page.getByRole("checkbox", { name: "Joined by key" }).check();
+  await page.getByRole("combobox", { name: "Join type" }).selectOption("Joined by key");
   await expect(sentence(page)).toContainText("Only 50% of records have matching partitions.");
   await expect(field(page, "a")).toHaveValue("6");
   const issue = page.getByRole("group", { name: "Topics" }).getByText("These record counts were computed with 6.");

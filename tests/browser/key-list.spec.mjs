@@ -112,3 +112,24 @@ test('a million keys scroll to the last, and a wheel skips none', { tag: '@full'
   await page.mouse.wheel(0, 104);
   await expect.poll(async () => Math.round(y - (await row.boundingBox()).y)).toBe(104);
 });
+
+test('long keys get a line of their own in every tab, also while a filter finds only a short one', async ({ page }) => {
+  await open(
+    page,
+    'v1:origin=own&topics=2&join=keyed&rows=eko,9&patterns=merchant-jakarta-selatan-<1000..1099>-prod',
+    false,
+  );
+  const rows = page.getByRole('listbox').getByRole('option');
+  const heights = () => rows.evaluateAll((all) => [...new Set(all.map((row) => row.offsetHeight))]);
+  await expect(rows.nth(1)).toContainText('merchant-jakarta-selatan-1000-prod');
+  const [first, second] = await Promise.all([0, 1].map((at) => rows.nth(at).boundingBox()));
+  expect(second.y - first.y).toBe(42);
+  for (const tab of ['Load', 'Redis', 'Mapping']) {
+    await page.getByRole('tab', { name: tab }).click();
+    await expect.poll(heights).toEqual([42]);
+  }
+  await page.locator('.add').fill('eko');
+  await expect(rows).toHaveCount(1);
+  expect(await heights()).toEqual([42]);
+  await axe(page);
+});

@@ -27,7 +27,7 @@ async function figure(page) {
 
 const CONTROLS = "a[href], button, input, select, textarea, summary, [role='spinbutton']";
 
-test("the first screen has at most 35 controls and 160 words outside the chart", async ({ page }) => {
+test("the first screen has at most 34 controls and 160 words outside the chart", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   for (const lang of ["en", "id"]) {
     await open(page, `v1:lang=${lang}`, false);
@@ -46,7 +46,7 @@ test("the first screen has at most 35 controls and 160 words outside the chart",
         withNumbers: count(elements.filter((element) => !element.closest(".keylist")), /[\p{L}\d]/u),
       };
     }, CONTROLS);
-    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(35);
+    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(34);
     for (const counted of [words, withNumbers]) expect(counted.length, counted.join(" ")).toBeLessThanOrEqual(160);
     expect(words).toContain("BBCA");
   }

@@ -217,7 +217,7 @@ test('the focus stays in the input after New, and a list offers to become keys',
   await expect(field(page, 'a')).toHaveValue('6');
   await expect(field(page, 'b')).toHaveValue('8');
   await charts(page);
-  await expect(page.getByRole('checkbox', { name: 'Joined by key' })).toBeChecked();
+  await expect(page.getByRole('combobox', { name: 'Join type' })).toHaveValue('keyed');
   await expect(page.locator('[part="notice"]')).toBeHidden();
   await page.getByRole('button', { name: 'Split into 3 keys' }).click();
   await expect(names(page)).toHaveText(['1001', '1002', 'maple', 'birch', 'cedar']);

@@ -37,7 +37,7 @@ test('an added topic has an assumed count, and is joined', async ({ page }) => {
   await field(page, 'b').fill('8');
   await expect(stepper).not.toHaveAttribute('data-assumed');
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'count-differs');
-  await page.getByRole('checkbox', { name: 'Joined by key' }).uncheck();
+  await page.getByRole('combobox', { name: 'Join type' }).selectOption('Not joined');
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'placed');
 });
 

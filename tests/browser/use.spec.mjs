@@ -151,7 +151,7 @@ test("everything by keyboard alone", async ({ page }) => {
     if (await (await focused(page)).evaluate((element) => element.matches("[data-menu], summary"))) await page.keyboard.press("Enter");
   }
   const inMenus = ["example", "lessons", "lang", "theme", "a.name", "b.name", "a.client", "b.format", "a.null"];
-  const wanted = [...inMenus, "new", "undo", "add", "file", "edit", "listbox", "add-topic", "joined", "tab", "a", "b", "mapping"];
+  const wanted = [...inMenus, "new", "undo", "add", "file", "edit", "listbox", "add-topic", "join", "tab", "a", "b", "mapping"];
   expect(wanted.filter((name) => !seen.includes(name))).toEqual([]);
   await expect(page.locator(":popover-open"), "a menu closes when the focus leaves it").toHaveCount(0);
   await page.keyboard.press("ArrowRight");

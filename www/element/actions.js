@@ -197,6 +197,8 @@ export function actionsOf(controller) {
     parseLine: (line) => (session.isLost ? null : session.speech.language.parseLine(line)),
     /** A pasted list's patterns and shares, and its other lines; nothing if it has none. @param {string} text */
     splitList: (text) => (/[%<]/.test(text) ? session.engine?.splitList(text) : undefined),
+    /** @param {string} key @param {number} columns */
+    replayLabel: (key, columns) => session.drawn?.replayLabel(key, columns),
     tagTarget: () => session.view?.tagTarget(session.speech.language),
     describedRows: () => session.drawn?.describedRows() ?? null,
     /** What an edit of those rows would change. @param {import('../pkg/copartition.js').RowEdit} edit */

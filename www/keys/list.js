@@ -30,6 +30,8 @@ const WEIGHT_DIGIT = 7;
 const PLACE_DIGIT = 8.5;
 /** The number of a key's characters that a share takes the place of. */
 const SHARE_CHARACTERS = 8;
+/** The width in pixels that a row needs beside its name, in the tab with the most numbers. */
+const NUMBERS_WIDTH = 150;
 /** A row always has room for so many. */
 const MIN_CHARACTERS = 12;
 
@@ -54,6 +56,9 @@ export class KeyList {
   #filters = { text: '', selection: '', isSelectionNewer: false };
   /** The number of characters that a key has room for. */
   #labelWidth = 24;
+  /** In pixels; that of the sidebar until it is measured. */
+  #width = 271;
+  #hasTwoLines = false;
   #heads = el('p', { class: 'listhead', 'aria-hidden': 'true' }, el('span'));
   /** What the places are, where the shares take the place of that heading. */
   #caption = el('p', { class: 'listcaption', 'aria-hidden': 'true', hidden: true });
@@ -110,14 +115,15 @@ export class KeyList {
     this.#entry.input.addEventListener('keydown', enterList, { signal });
     const escape = (/** @type {KeyboardEvent} */ { key }) => key === 'Escape' && this.#clearSelection();
     this.#chip.addEventListener('keydown', escape, { signal });
-    const resized = new ResizeObserver(([{ contentRect }]) => {
-      const width = Math.floor(contentRect.width / KEY_CHARACTER);
-      if (width === 0 || width === this.#labelWidth) return;
-      this.#labelWidth = width;
+    const name = this.#heads.children[0];
+    const resized = new ResizeObserver(() => {
+      const [labelWidth, width] = [Math.floor(name.clientWidth / KEY_CHARACTER), this.#view.clientWidth];
+      if (labelWidth === 0 || (labelWidth === this.#labelWidth && width === this.#width)) return;
+      [this.#labelWidth, this.#width] = [labelWidth, width];
       // Rendering here could resize what other observers have already seen in this frame.
       requestAnimationFrame(() => !signal.aborted && this.#now && this.update(this.#now));
     });
-    resized.observe(this.#heads.children[0]);
+    resized.observe(name);
     signal.addEventListener('abort', () => resized.disconnect());
   }
 
@@ -162,8 +168,11 @@ export class KeyList {
     const [search, selection, last] = [this.#entry.search, now.selection ?? '', this.#filters];
     const isSelectionNewer = search.text === last.text && (selection !== last.selection || last.isSelectionNewer);
     this.#filters = { text: search.text, selection, isSelectionNewer };
-    const listing = listingOf(this.#actions, now, search, isSelectionNewer, this.#labelWidth);
+    const nameColumns = this.#actions.keys({})?.nameColumns ?? 0;
+    this.#hasTwoLines = nameColumns * KEY_CHARACTER > this.#width - NUMBERS_WIDTH;
+    const listing = listingOf(this.#actions, now, search, isSelectionNewer, this.#roomForName(false));
     if (!listing) return null;
+    setAttribute(this.#view, 'data-two-lines', this.#hasTwoLines);
     this.#showHeader(listing, now);
     const own = listing.isFiltered || this.isEditing ? null : this.#ownRows(now);
     setAttribute(this.element, 'data-long', listing.length > MAX_UNSCROLLED && !this.isEditing && !own);
@@ -171,6 +180,12 @@ export class KeyList {
     else this.#showRows(listing, now, own);
     this.#onListed(listing, now);
     return listing;
+  }
+
+  /** In characters. @param {boolean} hasShares */
+  #roomForName(hasShares) {
+    if (this.#hasTwoLines) return Math.floor(this.#width / KEY_CHARACTER);
+    return hasShares ? Math.max(this.#labelWidth - SHARE_CHARACTERS, MIN_CHARACTERS) : this.#labelWidth;
   }
 
   /** The rows that can be edited in place; `null` if there are none. @param {Now | null} now */
@@ -186,7 +201,6 @@ export class KeyList {
     const shares = new Set(rows.map(({ share }) => share));
     const isFixed = isWhole && rows.length === 1;
     if (!this.#described.element.parentNode) this.#list.element.before(this.#described.element);
-    const width = Math.max(this.#labelWidth - (hasShares ? SHARE_CHARACTERS : 0), MIN_CHARACTERS);
     this.#described.update(
       rows,
       {
@@ -198,7 +212,7 @@ export class KeyList {
         isFixed,
         now,
       },
-      width,
+      this.#roomForName(hasShares),
     );
     if (rows.some(({ name }) => name === this.#entry.awaitedPattern)) {
       this.#reveal();
@@ -259,6 +273,7 @@ export class KeyList {
       indexOf,
       text,
       heaviest,
+      hasTwoLines: this.#hasTwoLines,
       hasBars,
       hasShares,
       canWeigh: canWeigh(now) && hasBars,
@@ -271,7 +286,8 @@ export class KeyList {
   /** @param {Listing} listing @param {Now} now @param {import('./places.js').Columns} columns @param {string} measure the heading of the weights or shares */
   #showHeads(listing, now, { heads, caption }, measure) {
     const [{ length, selection, isFiltered, draft }, { words }] = [listing, now];
-    const texts = [words.text('keys.key'), caption ?? measure, ...heads];
+    const [key, isBelowKey] = [words.text('keys.key'), this.#hasTwoLines && measure !== '' && !caption];
+    const texts = [...(isBelowKey ? [`${key}, ${measure}`, ''] : [key, caption ?? measure]), ...heads];
     patch(
       this.#heads,
       texts.map((text) => el('span', {}, text)),

@@ -18,6 +18,7 @@ import { stepped } from './weights.js';
  * @property {(id: number) => number} indexOf negative if the list lacks that key
  * @property {string} text what was searched for
  * @property {number} heaviest the weight of a full bar
+ * @property {boolean} hasTwoLines whether a row has its numbers below its name
  * @property {boolean} hasBars
  * @property {boolean} hasShares whether the column has shares instead of weights
  * @property {boolean} canWeigh
@@ -40,6 +41,8 @@ export class Listbox {
   #scroll = new Scroll();
   /** In pixels, until the style sheet has been read. */
   #rowHeight = 26;
+  /** @type {ResizeObserver | undefined} */
+  #resized;
   /** The greatest visible height so far: a filter that finds few keys shrinks the list only for a moment. */
   #room = 0;
   /** The rendered rows, and the index of the first. @type {ListedKey[]} */
@@ -118,7 +121,7 @@ export class Listbox {
       if (scroll.top > 0) this.#scrollTo(scroll.position);
       else this.#render();
     });
-    resized.observe(list);
+    (this.#resized = resized).observe(list);
     signal.addEventListener('abort', () => {
       resized.disconnect();
       clearTimeout(end);
@@ -177,6 +180,11 @@ export class Listbox {
   update(source) {
     const [list, scroll, active] = [this.element, this.#scroll, this.#active];
     const position = source.subject === this.#source?.subject ? scroll.position : 0;
+    if (source.hasTwoLines !== this.#source?.hasTwoLines) {
+      // Observing anew measures the rows again.
+      this.#resized?.unobserve(list);
+      this.#resized?.observe(list);
+    }
     this.#source = source;
     this.#rows = [];
     scroll.content = source.length * this.#rowHeight;

@@ -19,7 +19,7 @@ export class JoinSelect {
   update({ report, words }) {
     setText(this.#label, words.text('topic.join'));
     this.#select.offer(words.lang, () => [
-      { title: '', options: this.#joins.map((id) => ({ id, text: words.text(`join.${id}`) })) },
+      { title: '', options: this.#joins.map((id) => ({ id, text: words.text(`topic.joins.${id}`) })) },
     ]);
     this.#select.update({ value: report.settings.join, label: words.text('topic.joinLabel'), issue: '' });
   }

@@ -23,7 +23,7 @@ export class RecordsHost {
     this.#autoplays = actions.autoplays;
     this.#build = () => {
       const [bar, counts] = [new Bar(actions.edit, signal), new Counts(context, actions.edit)];
-      const playback = new Playback(this.playback.parentElement ?? this.playback, actions.seek, redraw, signal);
+      const playback = new Playback(this.playback.parentElement ?? this.playback, actions, redraw, signal);
       this.controls.append(bar.element);
       this.counts.append(counts.element);
       this.playback.append(playback.element);

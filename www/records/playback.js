@@ -25,7 +25,10 @@ export class Playback {
   /** The step of the only lookup that Play shows, if it follows one key. @type {number | undefined} */
   #followed;
   #mayAutoplay = true;
+  /** The width in pixels of the row of steps. */
+  #width = 0;
   #commit;
+  #labelOf;
   #redraw;
   /** @type {Player} */
   #player;
@@ -33,9 +36,10 @@ export class Playback {
   #forward = iconButton('next-step', 'right');
   #cells = el('div', { class: 'replay-steps', role: 'group' });
 
-  /** @param {Element} charts @param {(step: number, isAutomatic?: boolean) => void} commit sets the link's step @param {() => void} redraw @param {AbortSignal} signal */
-  constructor(charts, commit, redraw, signal) {
-    this.#commit = commit;
+  /** @param {Element} charts @param {import('../element/actions.js').Actions} actions @param {() => void} redraw @param {AbortSignal} signal */
+  constructor(charts, { seek, replayLabel }, redraw, signal) {
+    this.#commit = seek;
+    this.#labelOf = replayLabel;
     this.#redraw = redraw;
     const { button, slider, clock } = (this.#player = new Player(this, charts, signal));
     const timeline = el('div', { class: 'timeline' }, this.#cells, clock, slider);
@@ -47,6 +51,12 @@ export class Playback {
     this.#back.addEventListener('click', () => this.seek(Math.ceil(this.#position) - 1), { signal });
     this.#forward.addEventListener('click', () => this.#advance(), { signal });
     this.#cells.addEventListener('click', jump, { signal });
+    const resized = new ResizeObserver(([{ contentRect }]) => {
+      this.#width = contentRect.width;
+      this.render();
+    });
+    resized.observe(this.#cells);
+    signal.addEventListener('abort', () => resized.disconnect());
   }
 
   get #position() {
@@ -138,7 +148,7 @@ export class Playback {
     if (!records || !words) return;
     const [step, { steps }] = [Math.ceil(this.#position), records];
     const isAtEnd = this.#position === steps;
-    patch(this.#cells, cells(records, this.#position, words));
+    patch(this.#cells, cells(records, this.#position, words, { width: this.#width, labelOf: this.#labelOf }));
     const start = this.#position === this.#end ? 'player.replay' : 'plan.play';
     player.show({
       action: words.text(player.isPlaying ? 'plan.pause' : start),

@@ -15,37 +15,43 @@ function signOf(records, step) {
   return outcome ? SIGNS[outcome] : '';
 }
 
-/** Keys often differ only at their end, so this many characters stay when a key is shortened. */
-const TAIL = 2;
+/** In pixels: a key's character, the cell of the values, and what a cell needs beside its key; see records.css. */
+const KEY_CHARACTER = 7.25;
+const VALUES_WIDTH = 66;
+const CELL_FRAME = 9;
 
-/** A key that the style sheet shortens in the middle. @param {string} key */
-function shortenable(key) {
-  const [node, letters] = [keyNode(key), [...key]];
-  if (letters.length > TAIL)
-    node.replaceChildren(el('span', {}, letters.slice(0, -TAIL).join('')), letters.slice(-TAIL).join(''));
-  return node;
+/** @typedef {{width: number, labelOf: (key: string, columns: number) => string | undefined}} Room the row's width, and the engine's labels */
+
+/** A key without room for a legible label leaves its cell the step's number. @param {Records} records @param {string} key @param {number} step @param {Room} room */
+function lookupName({ steps }, key, step, { width, labelOf }) {
+  const cell = Math.min(width / steps, (width - VALUES_WIDTH) / Math.max(steps - 1, 1));
+  const label = key === '' ? key : labelOf(key, Math.max(Math.floor((cell - CELL_FRAME) / KEY_CHARACTER), 0));
+  return label === undefined ? String(step) : keyNode(label);
 }
 
-/** A step's name, and its output. @param {Records} records @param {Records['events'][number]} event @param {Words} words */
-function textsOf({ events, counts }, { kind, key, value }, words) {
+/** A step's name, and its output. @param {Records} records @param {Records['events'][number]} event @param {Words} words @param {Room} room */
+function textsOf(records, { kind, key, value, step }, words, room) {
+  const { events, counts } = records;
   const values = events.filter((event) => event.kind === 'value').length;
   if (kind === 'value') return [words.text('records.values', { n: values }, values), ''];
-  if (kind === 'lookup') return [shortenable(key ?? words.text('keys.none')), String(value)];
+  if (kind === 'lookup')
+    return [key === null ? words.text('keys.none') : lookupName(records, key, step, room), String(value)];
   const output = { backlog: '', resize: counts.join(' → '), send: `v${value}`, read: `v${value}` };
   return [words.text(`records.event.${kind}`), output[kind]];
 }
 
-/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {number} time in steps @param {Words} words */
-export const cells = (records, time, words) =>
+/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {number} time in steps @param {Words} words @param {Room} room */
+export const cells = (records, time, words, room) =>
   records.events
     .filter((event) => event === eventOf(records, event.step))
     .map((event) => {
       const { step, outcome } = event;
-      const [name, output] = textsOf(records, event, words);
+      const [name, output] = textsOf(records, event, words, room);
       const isPlayed = step <= time;
       const mark = isPlayed ? signOf(records, step) : '';
       const result = mark && el('span', { class: 'hidden' }, words.text(`records.outcome.${outcome}`));
-      const attributes = { 'data-step': step, 'data-played': isPlayed, 'data-sign': mark };
+      const title = event.kind === 'lookup' ? event.key : null;
+      const attributes = { title, 'data-step': step, 'data-played': isPlayed, 'data-sign': mark };
       return el(
         'button',
         { type: 'button', tabindex: -1, 'aria-current': step === records.step && 'step', ...attributes },

@@ -1,7 +1,6 @@
-//! The texts of one row of the Load chart. A name is inside its segment if it fits, and otherwise follows the bar.
+//! The texts of one row of the Load chart. A name starts on its own segment or follows the bar, and the count of other keys comes last.
 //!
-//! The first name is the heaviest key's, and a lighter key's starts before its segment only while it is selected. Positions are in CSS pixels from
-//! the start of the bar.
+//! The first name is the heaviest key's, unless a lighter key is urgent. Positions are in CSS pixels from the start of the bar.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -21,11 +20,17 @@ pub(super) struct Label {
     pub text: String,
     pub font: Font,
     pub color: Rgb,
-    /// What it covers the bar with, if it is not on a segment of its own.
+    /// What it covers the bar with, if it is not within one segment.
     pub background: Option<Rgb>,
+    /// The id of the key that it names, if it covers other keys.
+    pub over_others: Option<u32>,
 }
 
 impl Label {
+    const fn new(x: f64, text: String, font: Font, color: Rgb) -> Self {
+        Self { x, text, font, color, background: None, over_others: None }
+    }
+
     pub fn right(&self) -> f64 {
         self.x + self.font.text_width(&self.text)
     }
@@ -37,6 +42,8 @@ pub(super) struct Labeller<'a> {
     pub report: &'a Report,
     /// Of the whole scale.
     pub width: f64,
+    /// Of the row, where texts must end.
+    pub end: f64,
     /// Whether a single key without a name goes uncounted.
     pub is_brief: bool,
 }
@@ -94,8 +101,8 @@ impl Labeller<'_> {
         let leads_inside = keys.iter().any(|key| key.is_heaviest && fits(key));
         let (following, mut others): (Vec<Key>, Vec<Key>) =
             keys.iter().partition(|key| key.urgency > Emphasis::None && !(leads_inside && fits(key)));
-        let (mut notes, mut named) = self.notes(&following, &others, covered)?;
-        let limit = notes.first().map_or(self.width, |note| note.x - PADDING);
+        let (mut notes, mut named) = self.notes(&following, covered)?;
+        let limit = notes.first().map_or(self.end, |note| note.x - PADDING);
         let (mut labels, mut named_end) = (Vec::new(), 0.0);
         others.retain(|key| {
             let label = self.inside(key, key.end.min(limit)).filter(|_| key.is_heaviest || !labels.is_empty());
@@ -108,12 +115,18 @@ impl Labeller<'_> {
             return None;
         }
         let mut uncounted = 0;
-        if self.row.state < RowState::Pinned && covered == 0 {
-            let start = notes.last().map_or(0.0, |note| note.right() + 2.0 * GAP).max(self.bar_end());
+        let start = notes.last().map_or(0.0, |note| note.right() + 2.0 * GAP).max(self.bar_end());
+        let on_bar = notes.is_empty().then_some(named_end);
+        if self.row.state >= RowState::Pinned {
+            let numbers = self.numbers().into_iter().find_map(|text| self.last(text, Font::STRONG, on_bar, start));
+            notes.extend(numbers);
+        } else if covered == 0 {
             let unnamed = self.row.keys.unwrap_or(0).saturating_sub(named);
             let mut rest = self.following(&others, unnamed, start);
             if rest.is_empty() {
-                rest.extend(self.count(unnamed, named > 0, [named_end, limit], start));
+                rest.extend(
+                    self.count(unnamed, named > 0).and_then(|text| self.last(text, Font::LABEL, on_bar, start)),
+                );
             }
             if rest.is_empty() && !notes.is_empty() {
                 uncounted = unnamed;
@@ -133,26 +146,16 @@ impl Labeller<'_> {
         (room >= columns(name).min(MIN_COLUMNS)).then(|| key_labels::label(self.report, name, room))?
     }
 
-    /// The name in the first of these widths in which it is legible, or else its distinctive middle in the largest.
-    fn fit_anyway(&self, segment: &Segment, widths: [f64; 2]) -> Option<String> {
-        let legible =
-            widths.into_iter().find_map(|room| Some(self.with_share(segment, self.fit(segment, room)?, room)));
-        let room = font(segment).columns_in(widths.into_iter().fold(0.0, f64::max));
-        legible.or_else(|| {
-            segment.name.filter(|_| room >= MIN_COLUMNS).map(|name| key_labels::fit(self.report, name, room))
-        })
-    }
-
     /// A name in its segment, up to `end`. It is shortened only if there is no more room after the bar.
     fn inside(&self, &Key { segment, start, .. }: &Key, end: f64) -> Option<Label> {
         let (font, room) = (font(segment), end - start - 2.0 * PADDING + 1.0);
         let is_whole = font.text_width(segment.name?) <= room;
-        let may_shorten = room >= self.width - self.bar_end();
+        let may_shorten = room >= self.end - self.bar_end();
         let name = (is_whole || may_shorten).then(|| self.fit(segment, room))??;
         let text = self.with_share(segment, name, room);
         let padding = (PADDING + (room - 1.0 - font.text_width(&text)) / 2.0).min(GAP);
         let color = colors(self.pen, segment.tone, segment.emphasis).1;
-        Some(Label { x: start + padding, text, font, color, background: None })
+        Some(Label::new(start + padding, text, font, color))
     }
 
     /// A hot key has its share, unless that would shorten its name.
@@ -162,54 +165,58 @@ impl Labeller<'_> {
         text.filter(|text| font(segment).text_width(text) <= room).unwrap_or(name)
     }
 
-    /// The urgent names and a selected row's numbers, and how many of the row's keys those name. They cover the bar's end if they must.
-    fn notes(&self, keys: &[Key], others: &[Key], covered: u32) -> Option<(Vec<Label>, u32)> {
-        let (theme, labels, right) = (self.pen.theme, &self.pen.look.labels, self.width - 2.0 * PADDING);
-        let after_bar = self.width - self.bar_end();
-        // An urgent name in its segment keeps up to half of the row.
-        let name_end = |key: &Key| {
-            let wanted = font(key.segment).text_width(key.segment.name.unwrap_or_default());
-            let most = (self.width / 2.0).max(Font::STRONG_KEY.width(MIN_COLUMNS + 1));
-            (key.start + wanted.min(most) + 2.0 * PADDING).min(key.end)
+    /// The urgent names that are not within their segments, and how many of the row's keys those name.
+    fn notes(&self, keys: &[Key], covered: u32) -> Option<(Vec<Label>, u32)> {
+        let over_bar = || {
+            let [key] = keys else { return None };
+            let (end, (fill, color)) = self.room_over_bar(key)?;
+            let [label] = self.names(keys, covered, [key.start + PADDING, end])?.try_into().ok()?;
+            // A hovered key must not keep the pointer from its neighbours.
+            let over_others = key.segment.id.filter(|_| key.segment.emphasis < Emphasis::Selected);
+            Some(Vec::from([Label { color, background: Some(fill), over_others, ..label }]))
         };
-        let taken = others.iter().filter(|key| key.urgency > Emphasis::None).map(name_end).fold(0.0, f64::max);
-        let spare = (right - taken - PADDING).max(after_bar);
-        let (mut notes, mut named, mut used) = (Vec::<Label>::new(), 0, 0.0);
+        // A key that is still being typed has no segment, so its name may cover the end of the row.
+        let at_end = || {
+            let [Key { segment: Segment { emphasis: Emphasis::Draft, .. }, .. }] = keys else { return None };
+            let (theme, end) = (self.pen.theme, self.end - 2.0 * PADDING);
+            let [label] = self.names(keys, 0, [0.0, end])?.try_into().ok()?;
+            Some(Vec::from([Label { x: end - label.right(), background: Some(theme.surface), ..label }]))
+        };
+        let notes = self.names(keys, covered, [self.bar_end(), self.end]).or_else(over_bar).or_else(at_end)?;
+        let is_counted = |key: &&Key| key.segment.emphasis < Emphasis::Draft || key.segment.id.is_some();
+        Some((notes, keys.iter().filter(is_counted).count() as u32))
+    }
+
+    /// The names of all these keys between two positions, and after the last the number of `covered` keys if it fits.
+    fn names(&self, keys: &[Key], covered: u32, [mut x, end]: [f64; 2]) -> Option<Vec<Label>> {
+        let (theme, labels) = (self.pen.theme, &self.pen.look.labels);
+        let mut names = Vec::new();
         for (position, Key { segment, .. }) in keys.iter().enumerate() {
-            let rooms = [after_bar, spare].map(|room| (room - used) / (keys.len() - position) as f64);
             let count = (covered > 0 && position + 1 == keys.len())
                 .then(|| format!(" {}", fill(labels.more(), &number::count(covered, labels))));
             let fit = |suffix: &str| {
-                Some(self.fit_anyway(segment, rooms.map(|room| room - font(segment).text_width(suffix)))? + suffix)
+                let room = (end - x) / (keys.len() - position) as f64 - font(segment).text_width(suffix);
+                Some(self.with_share(segment, self.fit(segment, room)?, room) + suffix)
             };
             let text = count.and_then(|count| fit(&count)).or_else(|| fit(""))?;
             let color = if segment.tone == Tone::HotKey { theme.off } else { theme.ink };
-            let label = Label { x: used, text, font: font(segment), color, background: None };
-            used = label.right() + 2.0 * GAP;
-            named += u32::from(segment.emphasis < Emphasis::Draft || segment.id.is_some());
-            notes.push(label);
+            let label = Label::new(x, text, font(segment), color);
+            x = label.right() + 2.0 * GAP;
+            names.push(label);
         }
-        let numbers = self.numbers().into_iter().find(|text| used + Font::STRONG.text_width(text) <= spare);
-        notes.extend(numbers.map(|text| Label {
-            x: used,
-            text,
-            font: Font::STRONG,
-            color: theme.ink,
-            background: None,
-        }));
-        let width = notes.last().map_or(0.0, Label::right);
-        for note in &mut notes {
-            note.x += if width <= after_bar { self.bar_end() } else { right - width };
-            if width > after_bar {
-                let (fill, color) = colors(self.pen, self.row.rest_tone, Emphasis::None);
-                // The text can be partly on the bar, so that must be pale.
-                let pale = if self.pen.look.forced.is_some() { theme.surface } else { theme.off_mid };
-                (note.background, note.color) = (Some(if color == theme.ink { fill } else { pale }), theme.ink);
-            }
+        Some(names)
+    }
+
+    /// How far a name may run from its segment over the later ones, with the colours of its background and text. No hot segment
+    /// changes its colour or seems longer.
+    fn room_over_bar(&self, key: &Key) -> Option<(f64, (Rgb, Rgb))> {
+        let (theme, (fill, color)) = (self.pen.theme, colors(self.pen, self.row.rest_tone, Emphasis::None));
+        match (key.segment.tone, self.row.rest_tone) {
+            (Tone::Hot, Tone::Hot) => Some((self.row.fixed * self.width - PADDING, (fill, color))),
+            (Tone::Hot | Tone::HotKey, _) | (_, Tone::Hot | Tone::HotKey) => None,
+            // The text can be partly beyond the bar, so its background must be pale.
+            _ => Some((self.end - PADDING, (if color == theme.ink { fill } else { theme.surface }, theme.ink))),
         }
-        let is_in_place =
-            |(key, note): (&Key, &Label)| note.x >= key.start || key.is_heaviest || key.urgency >= Emphasis::Selected;
-        keys.iter().zip(&notes).all(is_in_place).then_some((notes, named))
     }
 
     /// A selected row's numbers of keys and records, and then only the first.
@@ -236,47 +243,46 @@ impl Labeller<'_> {
         let more = |count: u32| (count > 0).then(|| fill(labels.more(), &number::count(count, labels)));
         let mut names: Vec<Label> = Vec::new();
         for Key { segment, .. } in keys {
-            let room = self.width
-                - x
-                - more(unnamed.saturating_sub(1)).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text));
+            let room =
+                self.end - x - more(unnamed.saturating_sub(1)).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text));
             let font = font(segment);
             let is_wanted = |name: &str| names.is_empty() || font.text_width(name) <= room;
             let Some(name) = segment.name.filter(|name| is_wanted(name)).and_then(|_| self.fit(segment, room)) else {
                 break;
             };
             let text = self.with_share(segment, name, room);
-            let label = Label { x, text, font, color: theme.ink2, background: None };
+            let label = Label::new(x, text, font, theme.ink2);
             (x, unnamed) = (label.right() + 2.0 * GAP, unnamed.saturating_sub(1));
             names.push(label);
         }
         let more = more(unnamed).filter(|_| !names.is_empty());
-        names.extend(more.map(|text| Label {
-            x: x - GAP,
-            text,
-            font: Font::LABEL,
-            color: theme.ink3,
-            background: None,
-        }));
+        names.extend(more.map(|text| Label::new(x - GAP, text, Font::LABEL, theme.ink3)));
         names
     }
 
-    /// The number of keys without a name: on their part of the bar, or else at `after`.
-    fn count(&self, keys: u32, follows_names: bool, [start, limit]: [f64; 2], after: f64) -> Option<Label> {
+    /// The number of keys without a name.
+    fn count(&self, keys: u32, follows_names: bool) -> Option<String> {
         let labels = &self.pen.look.labels;
         let text = (keys > 0 && !(self.is_brief && keys == 1)).then(|| number::keys(keys, labels))?;
-        let text = if follows_names { fill(labels.more(), &text) } else { text };
-        let (font, (fill, on_bar)) = (Font::LABEL, colors(self.pen, self.row.rest_tone, Emphasis::None));
+        Some(if follows_names { fill(labels.more(), &text) } else { text })
+    }
+
+    /// The row's last text: on the part of the bar that is without names, from `on_bar`, or else at `after`.
+    fn last(&self, text: String, font: Font, on_bar: Option<f64>, after: f64) -> Option<Label> {
+        let (theme, width) = (self.pen.theme, font.text_width(&text));
         let stands_out = |one: &Segment| one.tone != self.row.rest_tone || one.emphasis >= Emphasis::Selected;
         let ends =
             self.row.stacked().filter(|(one, _)| stands_out(one)).map(|(_, [_, end])| end * self.width + PADDING);
-        let (start, width) = (ends.fold(start, f64::max), font.text_width(&text));
-        let fits_bar = start + GAP + width + PADDING <= (self.row.fixed * self.width).min(limit);
-        let fits_after = after + width <= self.width;
+        let on_bar = on_bar.map(|start| ends.fold(start, f64::max) + GAP);
+        let fits_after = after + width <= self.end;
         let has_segment_each = self.row.keys <= Some(self.row.segments.len() as u32);
-        if fits_bar && !(fits_after && has_segment_each) {
-            return Some(Label { x: start + GAP, text, font, color: on_bar, background: Some(fill) });
+        let fits_bar = |x: &f64| x + width + PADDING <= self.row.fixed * self.width;
+        if let Some(x) = on_bar.filter(|x| fits_bar(x) && !(fits_after && has_segment_each)) {
+            let (fill, color) = colors(self.pen, self.row.rest_tone, Emphasis::None);
+            return Some(Label { background: Some(fill), ..Label::new(x, text, font, color) });
         }
-        fits_after.then_some(Label { x: after, text, font, color: self.pen.theme.ink3, background: None })
+        let color = if self.row.state >= RowState::Pinned { theme.ink } else { theme.ink3 };
+        fits_after.then_some(Label::new(after, text, font, color))
     }
 }
 

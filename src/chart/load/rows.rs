@@ -33,6 +33,10 @@ const MAX_BAR_HEIGHT: f64 = 96.0;
 const MIN_SEGMENT_WIDTH: f64 = 3.0;
 const MARK_STROKE: f64 = 2.0;
 
+/// From this width, a part of each row stays free for the names that follow the longest bar.
+const MIN_WIDTH_FOR_NAMES: f64 = 400.0;
+const NAMES_FRACTION: f64 = 0.2;
+
 /// What the rows of both topics share, so that their bars have one scale.
 pub(super) struct Rows<'a> {
     number_width: f64,
@@ -58,7 +62,9 @@ impl<'a> Rows<'a> {
 
     /// The part of an area that the scale spans.
     fn plot(&self, area: Rect) -> Rect {
-        Rect { x: area.x + self.margin, width: (area.width - self.margin - MARK_STROKE).max(1.0), ..area }
+        let width = (area.width - self.margin - MARK_STROKE).max(1.0);
+        let for_names = if width < MIN_WIDTH_FOR_NAMES { 0.0 } else { (width * NAMES_FRACTION).round() };
+        Rect { x: area.x + self.margin, width: width - for_names, ..area }
     }
 
     /// Every row, below the labels of the mean and the goal. A key is a stop of the keyboard only in the first topic.
@@ -110,14 +116,21 @@ impl<'a> Rows<'a> {
         pen.fill_rect(span(plot, [0.0, topic.mean]), theme.sunken);
         pen.rect(plot.x - 1.0, rect.y, 1.0, rect.height, theme.edge);
         self.draw_margin(pen, row, Rect { x: rect.x, ..bar });
-        draw_bar(pen, row, bar, keyboard_row);
 
         let is_brief = self.is_narrow && !row.is_hot;
-        let labels = Labeller { pen, row, report: self.report, width: plot.width, is_brief }.labels();
+        let end = rect.right() - MARK_STROKE - plot.x;
+        let labels = Labeller { pen, row, report: self.report, width: plot.width, end, is_brief }.labels();
+        let area_of = |label: &Label| {
+            Rect::new(bar.x + label.x, bar.center_y() - LINE_HEIGHT / 2.0, label.right() - label.x, LINE_HEIGHT)
+        };
+        // The first region at a point wins, so these precede the segments below them.
+        for (id, area) in labels.iter().filter_map(|label| Some((label.over_others?, area_of(label)))) {
+            pen.hits.add_pointer_only(Pick::Key { id }, Shape::Rect(area), Layer::Front);
+        }
+        draw_bar(pen, row, bar, keyboard_row);
         draw_marks(pen, topic, row, plot, &labels);
         for label in labels {
-            let area =
-                Rect::new(bar.x + label.x, bar.center_y() - LINE_HEIGHT / 2.0, label.right() - label.x, LINE_HEIGHT);
+            let area = area_of(&label);
             if let Some(color) = label.background {
                 let (x, right) = (area.x - PADDING, (area.right() + PADDING).min(x_of(plot, row.fixed)));
                 pen.fill_rect(Rect { x, width: right - x, ..area }, color);

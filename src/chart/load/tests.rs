@@ -56,7 +56,8 @@ fn a_selected_partition_or_key_gets_a_row_and_the_bars_stay_in_place() {
         let light = report.keys.rows.iter().rfind(|key| key.a != load.busiest).expect("a key");
         let pinned = Look { pin: Some(Pick::Key { id: light.id }), ..plain.clone() };
         let focused = Look { focus: Some(Pick::Partition { topic: "a", partition: 7, last: 7 }), ..plain.clone() };
-        let numbers = format!("{} keys {} records", load.rows[7].keys, load.rows[7].weight);
+        let records = if Some(7) == load.busiest { String::new() } else { format!(" {} records", load.rows[7].weight) };
+        let numbers = format!("{} keys{records}", load.rows[7].keys);
         for (look, expected) in [(&pinned, light.key.as_ref().expect("a name")), (&focused, &numbers)] {
             let texts = texts(&report, look);
             assert!(texts.iter().any(|text| text.replace(',', "") == *expected), "{expected}: {texts:?}");

@@ -42,11 +42,8 @@ const MIN_GUTTER: f64 = 124.0;
 const NARROW_MIN_GUTTER_FRACTION: f64 = 0.26;
 /// On each side of a partition number in a small chart.
 const SMALL_PADDING: f64 = 3.0;
-/// Long keys widen each gutter up to this fraction of the chart.
-const MAX_GUTTER_FRACTION: f64 = 0.38;
-const NARROW_MAX_GUTTER_FRACTION: f64 = 0.33;
-/// What remains for the lines if only one gutter has names.
-const MIN_LINES_FRACTION: f64 = 0.32;
+/// Long keys widen the gutters until this fraction of the chart remains for the lines.
+const MIN_LINES_FRACTION: f64 = 0.4;
 /// Between a gutter's edges and its text.
 const PADDING: f64 = 12.0;
 /// From the outer edge to the inner end of a partition number, in the phone layout.
@@ -190,10 +187,11 @@ impl Lanes {
     /// The widest that a gutter with names may be.
     fn max_gutter(&self) -> f64 {
         let [a, b] = self.gutters;
-        let limit = if self.has_names == [true; 2] {
-            self.chart_width * if self.is_narrow { NARROW_MAX_GUTTER_FRACTION } else { MAX_GUTTER_FRACTION }
-        } else {
-            self.chart_width * (1.0 - MIN_LINES_FRACTION) - if self.has_names[Side::A] { b } else { a }
+        let both = self.chart_width * (1.0 - MIN_LINES_FRACTION);
+        let limit = match self.has_names {
+            [true, true] => both / 2.0,
+            [true, false] => both - b,
+            [false, _] => both - a,
         };
         limit.floor().max(a).max(b)
     }

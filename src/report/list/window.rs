@@ -16,11 +16,13 @@ use crate::{
         weight,
     },
     scenario::{Panel, Scenario, TopicId, rows, table::search::Match},
-    text::distinct::shorten,
+    text::{shorten, tagged},
 };
 
 /// The number of keys at the top of the list that each label must also differ from, so that few labels change while it scrolls.
 const REFERENCE_KEYS: usize = 8;
+/// The number of keys whose names decide the height of the rows.
+const MEASURED_KEYS: usize = 20;
 /// The columns of the separator between the two keys of a row.
 const SEPARATOR_COLUMNS: usize = 2;
 /// In a table of record counts, the columns before this one hold partitions.
@@ -65,6 +67,8 @@ pub struct KeyWindow {
     pub heaviest: f64,
     /// Whether the scenario's weights differ.
     pub is_weighted: bool,
+    /// The columns that suffice for three quarters of the scenario's heaviest keys.
+    pub name_columns: u32,
     /// Where the text's key would go, unless it is known.
     pub draft: Option<ListedKey>,
     /// Whether the key format of every topic accepts the text's key.
@@ -144,6 +148,7 @@ impl Report {
                 located: query.locate.and_then(|id| ids.iter().position(|other| *other == id)).map(|at| at as u32),
                 heaviest: weight(heaviest),
                 is_weighted: heaviest != lightest,
+                name_columns: name_columns(placements),
                 draft,
                 fits_formats: key_of(&query.text)
                     .is_some_and(|key| scenario.topics().all(|(_, topic)| topic.serializer().bytes(&key).is_ok())),
@@ -221,6 +226,16 @@ fn with_placements<T>(scenario: &Scenario, is_change: bool, mut compute: impl Fn
     })
 }
 
+fn name_columns(placements: &Placements) -> u32 {
+    let columns = |key: &[u8]| shorten::columns(&String::from_utf8_lossy(key));
+    let heaviest = placements.rows.by_weight().iter().take(MEASURED_KEYS).filter_map(|id| placements.get(*id));
+    let mut widths: Vec<_> = heaviest
+        .map(|key| columns(key.key) + if key.key_b == key.key { 0 } else { SEPARATOR_COLUMNS + columns(key.key_b) })
+        .collect();
+    widths.sort_unstable();
+    widths.get(widths.len() * 3 / 4).map_or(0, |width| *width as u32)
+}
+
 /// The key of a typed line, without its quotes and its weight.
 fn key_of(line: &str) -> Option<Vec<u8>> {
     rows::read(line.as_bytes()).0.cell(0, 0).map(Vec::from)
@@ -260,9 +275,9 @@ fn add_labels(mut rows: Vec<&mut ListedKey>, others: &[ListedKey], columns: usiz
     for side in TopicId::PAIR {
         let name = |key: &ListedKey| side.select(&key.row.key, &key.row.key_b).clone();
         let names: Vec<_> = rows.iter().map(|key| name(key)).chain(others.iter().map(name)).collect();
+        let others: Vec<_> = names.iter().flatten().map(String::as_str).collect();
+        let shortened = |name: &str, width: usize| tagged::shorten(name, &others, width.max(1));
         for (key, name) in rows.iter_mut().zip(&names) {
-            let others = names.iter().flatten().map(String::as_str);
-            let shortened = |name: &str, width: usize| shorten(name, others.clone(), width.max(1));
             let room = columns.saturating_sub(SEPARATOR_COLUMNS);
             let in_other_topic = side.select(&key.row.key_b, &key.row.key).as_deref();
             let label = name.as_deref().map(|name| match in_other_topic {

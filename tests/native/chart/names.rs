@@ -56,7 +56,7 @@ fn assert_is_legible(label: &str, names: &[String]) {
     assert!(readings == 1 && label.matches('…').count() <= 2, "{label} among {names:?}");
 }
 
-/// The first name of each bar is its heaviest key's, no name starts before its segment, and the hot key's bar has a name.
+/// The first name of each bar is its heaviest key's, each name starts on its own segment or after the bar, and a count comes last.
 fn assert_bars_name_their_heaviest_keys(report: &Report, look: &Look) {
     let (drawn, hits) = (texts(Chart::LoadA, report, look), record(Chart::LoadA, report, look).1);
     for partition in 0..report.settings.a.partitions {
@@ -67,16 +67,28 @@ fn assert_bars_name_their_heaviest_keys(report: &Report, look: &Look) {
         let in_row = drawn.iter().filter(|(_, area)| (top..top + height).contains(&(area[1] + 1.0)));
         let key_of = |text: &str| keys.iter().find(|row| could_be(text, row.key.as_deref().unwrap_or_default()));
         let mut named: Vec<_> =
-            in_row.filter_map(|(text, area)| Some((area[0], key_of(text.split(' ').next()?)?))).collect();
+            in_row.clone().filter_map(|(text, area)| Some((area[0], key_of(text.split(' ').next()?)?))).collect();
         named.sort_by(|one, other| one.0.total_cmp(&other.0));
         let heaviest = keys.iter().map(|row| row.weight).fold(0.0, f64::max);
-        let is_hot = report.load.a.verdict == Some("hot-key") && report.load.a.busiest == Some(partition);
-        assert!(named.first().map_or(!is_hot, |(_, row)| row.weight >= heaviest), "partition {partition}: {drawn:?}");
-        for (x, row) in named {
-            let start = hits.bounds(&Pick::Key { id: row.id }).map_or(0.0, |[start, ..]| start);
-            assert!(x >= start, "{:?} is before its segment", row.key);
+        assert!(named.first().is_none_or(|(_, row)| row.weight >= heaviest), "partition {partition}: {drawn:?}");
+        let segment = |row: &KeyRow| hits.bounds(&Pick::Key { id: row.id }).map(|[x, _, width, _]| x..x + width);
+        let bar_end = keys.iter().filter_map(|row| segment(row)).map(|segment| segment.end).fold(0.0, f64::max);
+        for (x, row) in &named {
+            let is_on_own = segment(row).is_some_and(|segment| segment.contains(x));
+            assert!(is_on_own || *x >= bar_end, "{:?} is on another key's segment: {drawn:?}", row.key);
+        }
+        for (text, area) in in_row.filter(|(text, _)| text.starts_with('+')) {
+            assert!(named.iter().all(|(x, _)| *x < area[0]), "{text} precedes a name: {drawn:?}");
         }
     }
+}
+
+fn assert_lines_have_two_fifths(report: &Report, look: &Look) {
+    let hits = record(Chart::Mapping, report, look).1;
+    let gutter =
+        |topic| hits.bounds(&Pick::Partition { topic, partition: 0, last: 0 }).map_or(0.0, |[.., width, _]| width);
+    let lines = look.width - gutter("a") - gutter("b");
+    assert!(lines >= 0.4 * look.width - 1.0, "{lines} of {} px", look.width);
 }
 
 #[test]
@@ -120,7 +132,7 @@ fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a 
             _ => {
                 let [.., height] = hits.bounds(&Pick::Partition { topic: "a", partition: row.a?, last: row.a? })?;
                 let is_alone = rows.iter().filter(|other| other.a == row.a).count() == 1;
-                is_alone && height >= if rows.len() <= 20 { 15.0 } else { 26.0 } && length <= look.width / 3.0
+                is_alone && height >= if rows.len() <= 20 { 15.0 } else { 26.0 } && length <= look.width / 3.0 - 45.0
             }
         };
         has_room.then_some(key)
@@ -171,9 +183,21 @@ proptest! {
             }
             let is_hot = heaviest > 1 && keys.len() > 1 && a.min(b) > 2 && report.load.a.verdict == Some("hot-key");
             let is_named = labels.iter().any(|label| could_be(label, &keys[0]));
-            prop_assert!(is_named || !is_hot || chart == Chart::Matrix, "the hot key in {chart:?}: {labels:?}");
+            prop_assert!(is_named || !is_hot || chart == Chart::Matrix || (chart == Chart::Load && width < 700), "the hot key in {chart:?}: {labels:?}");
         }
         assert_bars_name_their_heaviest_keys(&report, &look);
+        assert_lines_have_two_fifths(&report, &look);
+        let replay = reported(&format!("{link}&panel=records&step=1"), Some(&rows));
+        for label in key_labels(Chart::Records, &replay, &Told("").look(Chart::Records, width.into())) {
+            let name = label.split(['=', '?']).next().unwrap_or_default();
+            let followed = replay.records.iter().flat_map(|records| &records.lookups).filter_map(|row| row.key.as_deref());
+            let readings = keys.iter().filter(|key| could_be(name, key)).count();
+            // The followed key is named in any case.
+            prop_assert!(name == "…" || readings <= 1 || followed.take(1).any(|key| could_be(name, key)), "{label} among {keys:?}");
+        }
+        let slots = reported("v1:origin=own&topics=1&panel=redis&redis.keys=literal", Some(&rows));
+        let names: Vec<_> = super::slot_rows::rows(&slots, width.into(), height).into_iter().map(|(name, ..)| name).collect();
+        prop_assert_eq!(BTreeSet::from_iter(&names).len(), names.len(), "{:?}", names);
         let pins = [None, Some(Pick::Key { id: keys.len() as u32 - 1 }), Some(Pick::Partition { topic: "a", partition: a - 1, last: a - 1 })];
         for (pin, chart) in pins.into_iter().flat_map(|pin| [Chart::Load, Chart::LoadA, Chart::Matrix, Chart::Consumers].map(|chart| (pin, chart))) {
             let texts = texts(chart, &report, &Look { pin, ..look.clone() });

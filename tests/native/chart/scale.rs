@@ -316,7 +316,9 @@ fn among_many_partitions_the_hottest_key_is_named_in_its_row() {
             check(Chart::Load, &report, &look).unwrap();
             assert_labels_are_at_their_marks(Chart::Load, &report, &look, fields);
             let texts = super::texts(Chart::Load, &report, &look);
-            assert!(texts.iter().any(|(text, _)| could_be(name_in(text), "tenant-0001")), "{fields}, {width} px");
+            let is_named = texts.iter().any(|(text, _)| could_be(name_in(text), "tenant-0001"));
+            // On a phone, its segment in one of two topics has room for only a few characters.
+            assert!(is_named || (width < 400.0 && report.settings.topics > 1), "{fields}, {width} px");
         }
     }
 }

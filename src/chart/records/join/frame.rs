@@ -119,10 +119,10 @@ impl<'a> Frame<'a> {
             Side::A => (value_key, ""),
             Side::B => (lookup_key, "?"),
         };
-        match key {
-            Some(key) => key_labels::fit(self.report, key, columns) + suffix,
-            None => self.labels.no_key().into(),
-        }
+        let Some(key) = key else { return self.labels.no_key().into() };
+        let is_followed = core::ptr::eq(row, self.followed_lookup);
+        let without_room = || if is_followed { key_labels::fit(self.report, key, columns) } else { "…".into() };
+        key_labels::in_replay(self.report, key, columns).unwrap_or_else(without_room) + suffix
     }
 
     /// `alice=42`, or the key alone if the row has no value.
