@@ -137,12 +137,7 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
             conditional::under(voice, voice.message("reserved.observed.rest"), &plain.lead),
         ),
         Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
-        Reservation::OneSlotForAllIds => {
-            let family = report.redis.tagging.as_ref().and_then(|tagging| tagging.gathered_family());
-            let values = values![family = Text::key(&report::label(family.unwrap_or_default().as_bytes()))];
-            let id = if family == Some("<id>") { "reserved.oneSlot.ids" } else { "reserved.oneSlot.lead" };
-            (voice.message_with(id, &values), Text::join([plain.lead, plain.rest]))
-        }
+        Reservation::OneSlotForAllIds => (one_slot_for_all_ids(voice), Text::join([plain.lead, plain.rest])),
         Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
         Reservation::SpareConsumers(topic, n) => {
             let values = values![n = n, topic = voice.topic_name(report.settings.topic(topic))];
@@ -339,5 +334,14 @@ mod tests {
         let key = |count: u32| answer(&format!("topics=2&b={count}&join=keyed&rows=BBCA;UNVR&pin=UNVR&panel=mapping"));
         assert!(matches!(key(8), (Sign::Reserved, text, _) if text.contains("By chance, UNVR goes to partition 3")));
         assert!(matches!(key(6), (Sign::Clear, text, _) if !text.contains("chance")));
+    }
+}
+
+fn one_slot_for_all_ids(voice: &Voice) -> Text {
+    match voice.report.redis.tagging.as_ref().and_then(|tagging| tagging.gathered_family()) {
+        None | Some("<id>") => voice.message("reserved.oneSlot.ids"),
+        Some(family) => {
+            voice.message_with("reserved.oneSlot.lead", &values![family = Text::key(&report::label(family.as_bytes()))])
+        }
     }
 }

@@ -102,5 +102,6 @@ test('a selection keeps the numbers of the full lesson, and introduces what it n
     lesson.route.map((step) => introduces(lesson, step)),
     [true, true, false],
   );
-  for (const steps of ['13', '0', 'x', '1,,2']) assert.throws(() => selected(lesson, steps), /Use step numbers of this lesson/);
+  for (const steps of ['13', '0', 'x', '1,,2'])
+    assert.throws(() => selected(lesson, steps), /Use step numbers of this lesson/);
 });

@@ -30,8 +30,8 @@ const WEIGHT_DIGIT = 7;
 const PLACE_DIGIT = 8.5;
 /** The number of a key's characters that a share takes the place of. */
 const SHARE_CHARACTERS = 8;
-/** The width in pixels that a row needs beside its name, in the tab with the most numbers. */
-const NUMBERS_WIDTH = 150;
+/** The width in pixels that a row needs beside its name. It is the same for all tabs, so that none changes the rows. */
+const NUMBERS_WIDTH = { plain: 130, weighted: 184 };
 /** A row always has room for so many. */
 const MIN_CHARACTERS = 12;
 
@@ -168,8 +168,8 @@ export class KeyList {
     const [search, selection, last] = [this.#entry.search, now.selection ?? '', this.#filters];
     const isSelectionNewer = search.text === last.text && (selection !== last.selection || last.isSelectionNewer);
     this.#filters = { text: search.text, selection, isSelectionNewer };
-    const nameColumns = this.#actions.keys({})?.nameColumns ?? 0;
-    this.#hasTwoLines = nameColumns * KEY_CHARACTER > this.#width - NUMBERS_WIDTH;
+    const { nameColumns = 0, isWeighted } = this.#actions.keys({}) ?? {};
+    this.#hasTwoLines = nameColumns * KEY_CHARACTER > this.#width - NUMBERS_WIDTH[isWeighted ? 'weighted' : 'plain'];
     const listing = listingOf(this.#actions, now, search, isSelectionNewer, this.#roomForName(false));
     if (!listing) return null;
     setAttribute(this.#view, 'data-two-lines', this.#hasTwoLines);
