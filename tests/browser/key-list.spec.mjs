@@ -114,11 +114,8 @@ test('a million keys scroll to the last, and a wheel skips none', { tag: '@full'
 });
 
 test('long keys get a line of their own in every tab, also while a filter finds only a short one', async ({ page }) => {
-  await open(
-    page,
-    'v1:origin=own&topics=2&join=keyed&rows=eko,9&patterns=merchant-jakarta-selatan-<1000..1099>-prod',
-    false,
-  );
+  const keys = Array.from({ length: 100 }, (_, index) => `merchant-jakarta-selatan-${1000 + index}-prod`);
+  await open(page, `v1:origin=own&topics=2&join=keyed&rows=eko,9;${keys.join(';')}`, false);
   const rows = page.getByRole('listbox').getByRole('option');
   const heights = () => rows.evaluateAll((all) => [...new Set(all.map((row) => row.offsetHeight))]);
   await expect(rows.nth(1)).toContainText('merchant-jakarta-selatan-1000-prod');

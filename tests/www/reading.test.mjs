@@ -125,6 +125,8 @@ test('the switch and the why strip follow a command whose keys are not listed', 
   const strip = ({ session }) => JSON.stringify(session.view.why(session.speech.language, '', 0).branches);
   const page = typed('order:1', 'stock:1').do(REDIS).do(edit('redis.command', 'MGET cart:7 user:7'));
   assert.deepEqual(page.actions.tagTarget(), {
+    ofList: { field: 'redis.tags', position: 'off', next: 'on' },
+    typedTags: 0,
     isCommand: true,
     guessed: [true],
     tagged: 'MGET cart:{7} user:{7}',

@@ -140,6 +140,7 @@ export class View {
     preview(language: Language, after: View, fix: string): Sentence;
     railDetails(language: Language, controlled: string): string[];
     rearranged(order: Uint32Array | number[]): string;
+    replayLabel(key: string, columns: number): string | undefined;
     report(): Report;
     reveal(ids: Uint32Array | number[]): void;
     risks(language: Language, fix: string): string[];
@@ -795,6 +796,7 @@ export interface KeyWindow {
     located: number | null;
     heaviest: number;
     isWeighted: boolean;
+    nameColumns: number;
     draft: ListedKey | null;
     fitsFormats: boolean;
 }
@@ -1429,11 +1431,13 @@ export interface TagRow {
 
 export interface TagSwitch {
     field: string;
-    isOn: boolean;
-    hasEffect: boolean;
+    position: SwitchPosition;
+    next: string | null;
 }
 
 export interface TagTarget {
+    ofList: TagSwitch;
+    typedTags: number;
     isCommand: boolean;
     tagged: string | null;
     untagged: string | null;
@@ -1619,6 +1623,8 @@ export type Rollout = "now" | "drain" | "new-topic";
 export type Store = "consumer" | "partition" | "global";
 
 export type Story = "join" | "resize";
+
+export type SwitchPosition = "off" | "half" | "on";
 
 export type Text = Piece[];
 
