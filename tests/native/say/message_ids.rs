@@ -58,6 +58,8 @@ impl Literals {
                 let (word, rest) = text.split_at(text.find(|next| !is_id_character(next)).unwrap_or(text.len()));
                 if rest.starts_with(QUOTES) || rest.starts_with('@') {
                     literals.whole.insert(word.to_owned());
+                    // The field table names a group of messages.
+                    literals.prefixes.extend(line[..quote].ends_with(".value_names(").then(|| format!("{word}.")));
                 } else if word.contains('.') && (rest.starts_with('{') || rest.starts_with("${")) {
                     literals.prefixes.insert(word.to_owned());
                 }
