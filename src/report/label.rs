@@ -8,10 +8,15 @@ use crate::hash::hex;
 const MAX_CHARS: usize = 120;
 /// The Unicode control picture of NUL, `␀`. Those of the other C0 controls follow it in order.
 const CONTROL_PICTURES: u32 = 0x2400;
+/// The zero-width joiner, which makes one emoji of two.
+const JOINER: char = '\u{200d}';
+/// The variation selector that asks for a symbol's emoji form.
+const EMOJI_STYLE: char = '\u{fe0f}';
 
 /// Formats a key for display, so that every byte is visible.
 ///
 /// Control characters become Unicode control pictures (`␀`). Invisible characters and invalid UTF-8 are escaped (`\u{202e}`, `\xff`).
+/// The joiner in an emoji such as 👩‍💻 stays.
 /// Leading and trailing spaces become `·`. A key of more than 120 characters is truncated and ends in `…`.
 ///
 /// ```
@@ -41,7 +46,9 @@ pub fn label(key: &[u8]) -> String {
         let invalid = chunk.invalid().iter().copied().map(Err);
         chunk.valid().chars().map(Ok).chain(invalid)
     });
-    for (index, unit) in units.enumerate() {
+    let mut units = units.enumerate().peekable();
+    while let Some((index, unit)) = units.next() {
+        let precedes_emoji = matches!(units.peek(), Some(&(_, Ok(next))) if is_emoji(next));
         if index == MAX_CHARS {
             out.push('…');
             break;
@@ -50,6 +57,7 @@ pub fn label(key: &[u8]) -> String {
             Ok(' ') if offset < text_start || offset >= text_end => out.push('·'),
             Ok(character @ '\0'..='\x1f') => out.extend(char::from_u32(CONTROL_PICTURES + character as u32)),
             Ok('\x7f') => out.push('␡'),
+            Ok(JOINER) if precedes_emoji && out.trim_end_matches(EMOJI_STYLE).ends_with(is_emoji) => out.push(JOINER),
             Ok(character) if is_invisible(character) => escape(&mut out, character),
             Ok(character) => out.push(character),
             Err(byte) => {
@@ -68,6 +76,11 @@ fn escape(out: &mut String, character: char) {
     out.push_str("\\u{");
     out.push_str(digits.trim_start_matches('0'));
     out.push('}');
+}
+
+/// Whether a character is in one of the blocks that have the parts of joined emoji, skin tones included.
+const fn is_emoji(character: char) -> bool {
+    matches!(character, '\u{2194}'..='\u{2195}' | '\u{2600}'..='\u{27bf}' | '\u{2b1b}' | '\u{1f300}'..='\u{1faff}')
 }
 
 /// Whether a character is invisible, looks like a space, or changes the layout of the text around it.
@@ -110,6 +123,17 @@ mod tests {
             ("a\u{202f}b", "a\\u{202f}b"),
         ] {
             assert_eq!(label(key.as_bytes()), expected);
+        }
+    }
+
+    #[test]
+    fn a_joiner_is_shown_unless_it_joins_emoji() {
+        for emoji in ["👩\u{200d}💻", "👩🏽\u{200d}⚕\u{fe0f}", "❤\u{fe0f}\u{200d}🔥", "👨\u{200d}👩\u{200d}👧"]
+        {
+            assert_eq!(label(emoji.as_bytes()), emoji);
+        }
+        for key in ["a\u{200d}b", "👩\u{200d}", "\u{200d}💻", "👩\u{200d}b", "👩\u{200d}\u{200d}💻"] {
+            assert_eq!(label(key.as_bytes()), key.replace('\u{200d}', "\\u{200d}"));
         }
     }
 

@@ -1,6 +1,9 @@
 //! The sentence about the reader's key in a figure's result line.
 
-use alloc::string::{String, ToString};
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
 
 use crate::{
     report::{kind::PlacementKind, redis::RedisKey, signed::Sign, yours::YourKey},
@@ -16,11 +19,28 @@ pub(super) fn sentence(voice: &Voice) -> Option<Text> {
         Panel::Load => Some(Text::join([partitions(voice, yours), voice.message("caption.yours.uncounted")])),
         Panel::Redis => {
             let keys = &report.your_redis_row()?.keys;
-            let uncounted = (keys.len() == 1).then(|| voice.message("caption.yours.notAdded"));
-            Some(Text::join([slots(voice, keys)?, uncounted.unwrap_or_default()]))
+            let alone = (keys.len() == 1).then(|| without_partner(voice, &yours.key, &keys[0]));
+            Some(Text::join([slots(voice, keys)?, alone.unwrap_or_default()]))
         }
         _ => None,
     }
+}
+
+/// Why a key has no partner. Among ids, a complete key gets no prefix or tag, so its own id is suggested.
+fn without_partner(voice: &Voice, typed: &str, key: &RedisKey) -> Text {
+    let has_ids = !voice.report.settings.literal_keys || voice.report.redis.ids().is_some();
+    let parts: Vec<_> = typed.split([':', '/', '|', '{', '}']).filter(|part| !part.is_empty()).collect();
+    let id = parts.iter().rfind(|part| part.contains(|character: char| character.is_ascii_digit())).or(parts.last());
+    match id {
+        Some(id) if has_ids && *id != typed && name(key) == typed => {
+            voice.message_with("caption.yours.complete", &values![id = key_names::beside(voice, id, &[id])])
+        }
+        _ => voice.message("caption.yours.notAdded"),
+    }
+}
+
+fn name(key: &RedisKey) -> String {
+    [&*key.before, &key.hashed, &key.after].concat()
 }
 
 /// Redis keys with the same hash tag match whatever the other keys do.
@@ -75,7 +95,7 @@ fn slots(voice: &Voice, keys: &[RedisKey]) -> Option<Text> {
         [first, second, ..] if first.slot == second.slot => ("caption.yours.sameSlot", first, second),
         [first, second, ..] => ("caption.yours.slots", first, second),
     };
-    let names = [first, second].map(|key| [&*key.before, &key.hashed, &key.after].concat());
+    let names = [first, second].map(name);
     let names = names.each_ref().map(String::as_str);
     let [key, other] = names.map(|name| key_names::beside(voice, name, &names));
     let values = values![key = key, other = other, a = first.slot.to_string(), b = second.slot.to_string()];
