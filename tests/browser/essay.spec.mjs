@@ -80,7 +80,7 @@ test("a result waits for the guess, its explanation does not, and the reader's k
   await expect(page.locator('#topics .result .sign')).toHaveClass([/luck/, /off/]);
   await page.locator('#topics .segments button').first().click();
   await expect(page.locator('#topics .result')).toContainText(/All 10|10 of 10/);
-  await expect(guess.getByRole('status')).toHaveText('Chance agrees with 3. Here it is 1.');
+  await expect(guess.getByRole('status')).toHaveText('Chance predicts 2 or 3, but with so few keys, luck gave 1.');
 });
 
 test('the reader scrubs the cycle of 24', async ({ page }) => {

@@ -17,6 +17,8 @@ slot { display: block; font-weight: 600; }
 [part='button'] { padding: 0; border: 1px solid color-mix(in srgb, currentColor 50%, transparent); border-radius: 6px; background: none; color: inherit; cursor: pointer; }
 [part='button'].filled { background: CanvasText; color: Canvas; font-weight: 600; forced-color-adjust: none; }
 p { display: flex; align-items: center; margin: 0; line-height: 18px; outline: none; }
+.explains > div { flex-basis: 290px; }
+.explains > p { flex-basis: 260px; }
 `;
 
 export class CoPartitionGuess extends Bound {
@@ -96,9 +98,12 @@ export class CoPartitionGuess extends Bound {
     setText(this.#submit, guess === undefined ? words.text('prose.skip') : words.text('prose.lock', { guess }));
     this.#submit.classList.toggle('filled', guess !== undefined);
     if (answer === undefined) return;
-    const missed = guess !== undefined && this.#list('expected').includes(guess) ? 'prose.expected' : 'prose.wrong';
+    const predicted = this.#list('expected');
+    const missed = guess !== undefined && predicted.includes(guess) ? 'prose.expected' : 'prose.wrong';
     const id = guess === undefined ? 'prose.answer' : guess === answer ? 'prose.right' : missed;
-    setText(this.#result, words.text(id, { guess: guess ?? '', answer }));
+    const expected = new Intl.ListFormat(words.lang, { type: 'disjunction' }).format(predicted);
+    this.#row.classList.toggle('explains', id === 'prose.expected');
+    setText(this.#result, words.text(id, { guess: guess ?? '', answer, expected }));
   }
 
   /** Hides the elements that `reveals` lists. They keep their room, so nothing moves when they appear. */
