@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 
 import { act, copiesOnlyAtPress, downloadFiles, expect, menu, open, settled, test } from '../browser/support.mjs';
 import { serve } from './server.mjs';
@@ -93,7 +93,7 @@ test('a post of MkDocs shows a playground and two snippets once each', { tag: '@
   const blog = await serve(info.outputPath('site'), { charset: 'utf-8' });
   await page.goto(`${blog.address}/`);
   await expect(page.locator('co-partition')).toHaveCount(3);
-  await page.getByRole('button', { name: 'Explore' }).first().click();
+  await page.getByRole('textbox', { name: /key/ }).focus();
   for (const figure of await page.locator('co-partition').all()) {
     await figure.scrollIntoViewIfNeeded();
     await expect(figure.locator('.frame')).toBeVisible();
@@ -102,6 +102,71 @@ test('a post of MkDocs shows a playground and two snippets once each', { tag: '@
   await expect(page.locator('.cp-card:visible')).toHaveCount(0);
   await blog.close();
 });
+
+const INCLUDES = {
+  hugo: { folder: 'assets', post: 'content/posts/name.md', path: '/hugo/posts/name/', ...GENERATORS.hugo },
+  jekyll: {
+    folder: '_includes',
+    post: 'name.md',
+    path: '/name.html',
+    files: '.',
+    build: ['jekyll', 'build', '--quiet', '--disable-disk-cache'],
+  },
+  eleventy: { folder: '_includes', post: 'name.md', path: '/name/', ...GENERATORS.eleventy },
+  mkdocs: {
+    folder: 'figures',
+    post: 'docs/name.md',
+    path: '/name/',
+    files: 'docs',
+    build: ['mkdocs', 'build', '--quiet', '--site-dir', '_site'],
+  },
+};
+
+/** The line that the recipe of a generator puts in a post. */
+function includeLine(generator) {
+  const [, row] = new RegExp(`^\\| ${generator} \\|.*\\| \`(.*)\` \\|$`, 'im').exec(
+    readFileSync('docs/recipes.md', 'utf8'),
+  );
+  return (name) => row.replace('joins.html', name);
+}
+
+for (const [name, { folder, post, path, files = 'static', base = '', build }] of Object.entries(INCLUDES))
+  test(`${name} includes a saved playground and a saved snippet`, { tag: '@full' }, async ({ page }, info) => {
+    test.slow();
+    const project = info.outputPath('project');
+    cpSync(`examples/${name}`, project, { recursive: true });
+    // An include needs no raw HTML in Markdown.
+    if (name === 'hugo') writeFileSync(join(project, 'hugo.toml'), 'baseURL = "https://example.org/hugo/"\n');
+    await open(page, 'v1:rows=%7B%7Bid%7D%7D;%7B%25a;*b*', false);
+    await menu(page, 'share');
+    await act(page, 'embed').click();
+    const dialog = page.getByRole('dialog');
+    const save = async (file) => {
+      const [download] = await Promise.all([page.waitForEvent('download'), act(page, 'save-include').click()]);
+      await download.saveAs(join(project, folder, file));
+      return includeLine(name)(file);
+    };
+    const lines = [await save('snippet.html')];
+    await dialog.getByRole('button', { name: 'Playground' }).click();
+    await dialog.getByLabel('Files are at').fill(`${base}/copartition`);
+    lines.push(await save('playground.html'));
+    await downloadFiles(page, join(project, files));
+    mkdirSync(dirname(join(project, post)), { recursive: true });
+    writeFileSync(join(project, post), `---\ntitle: Keys\n---\n\n${lines.join('\n\nSome *prose*.\n\n')}\n`);
+    execFileSync(build[0], build.slice(1), { cwd: project });
+
+    const blog = await serve(join(project, '_site'), { charset: 'utf-8' });
+    await page.route('**/favicon.ico', (route) => route.fulfill({ body: '' }));
+    await page.goto(blog.address + path);
+    await expect(page.locator('co-partition > .cp-card')).toHaveCount(2);
+    await expect(page.locator('em')).toHaveText(['prose']);
+    await expect(page.locator('.cp-keys span:not([role])')).toContainText(['{{id}}', '{%a', '*b*']);
+    await page.getByRole('radio', { name: '6', exact: true }).check();
+    await expect(page.locator('figcaption:visible').first()).toContainText('3 of 3 keys');
+    await page.getByRole('textbox', { name: /key/ }).pressSequentially('maple\n');
+    await expect(page.locator('.says')).toContainText('maple');
+    await blog.close();
+  });
 
 test('the dialog keeps its choices, and figures far below load no engine', async ({ page }, info) => {
   test.slow();

@@ -3,7 +3,7 @@
 import { fromFragment } from '../base/link.js';
 import { siteOf } from '../share/address.js';
 import { el, patch } from '../ui/dom.js';
-import { pastedFigure } from './pasted-figure.js';
+import { mayBeFigure, pastedFigure, textOf } from './pasted-figure.js';
 import { DataReader } from './reader.js';
 import { areKeys } from './typed.js';
 
@@ -97,8 +97,9 @@ export class Imports {
   /** Opens a link or figure, and imports anything else. @param {Parameters<Importer['receive']>} input */
   async receive(...input) {
     const [source] = input;
-    const pasted = typeof source === 'string' && this.figureIn(source);
-    if (typeof source !== 'string') return this.run((importer) => importer.receive(...input));
+    const text = typeof source === 'string' ? source : mayBeFigure(source) && (await textOf(source));
+    const pasted = text && this.figureIn(text);
+    if (!pasted && typeof source !== 'string') return this.run((importer) => importer.receive(...input));
     if (!pasted) return this.#enqueue(() => this.run((importer) => importer.receive(...input)));
     this.clear();
     const turn = this.#turn;

@@ -116,6 +116,18 @@ function filesOf(src) {
 /** @param {Pasted | null} pasted @param {Partial<Figure>} code what the code around the figure says @returns {Pasted | null} */
 const inCode = (pasted, code) => pasted && { ...pasted, figure: pasted.figure && { ...pasted.figure, ...code } };
 
+/** Whether a file may be a figure that the embed dialog saved. @param {Blob} file */
+export const mayBeFigure = (file) =>
+  file instanceof File && /\.(html?|mdx)$/i.test(file.name) && file.size <= MAX_LENGTH;
+
+/** Empty if it cannot be read. Unlike `Blob.text`, this follows a byte order mark. @param {Blob} file @returns {Promise<string>} */
+export const textOf = (file) =>
+  new Promise((resolve) => {
+    const reader = new FileReader();
+    reader.addEventListener('loadend', () => resolve(String(reader.result ?? '')));
+    reader.readAsText(file);
+  });
+
 /** The first figure in a text; null if the text is anything else, such as a list of URLs. @param {string} pasted @param {Known} known @returns {Pasted | null} */
 export function pastedFigure(pasted, known) {
   if (pasted.length > MAX_LENGTH) return null;
@@ -130,7 +142,9 @@ export function pastedFigure(pasted, known) {
   if (element) {
     const [files] = [...tags(text, 'script')].flatMap(({ src = '' }) => filesOf(src) ?? []);
     const place = text === pasted.trim() ? 'html' : 'mdx';
-    return inCode(fromAttributes(element, known), { place, files, hasChart: /cp-card|<svg|<img/.test(text) || !files });
+    const hasChart = /cp-card|<svg|<img/.test(text) || !files;
+    const script = files && !text.includes('co-partition-lazy.js') ? { lacksLoader: true } : {};
+    return inCode(fromAttributes(element, known), { place, files, hasChart, ...script });
   }
   const [framed] = [...tags(text, 'iframe')].flatMap(
     ({ src = '' }) => inCode(fromAddress(src, known), { place: 'iframes', files: filesOf(src) }) ?? [],

@@ -2,6 +2,7 @@
 
 import { listOf, linkField, topicOf } from '../base/fields.js';
 import { topicById } from '../base/counts.js';
+import { prefixesOf } from '../base/prefixes.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
 /** Evaluates a link over the scenario's keys. @typedef {(link: string) => {report: Report, said: import('../base/engine.js').Said, canTag: boolean}} Peek */
@@ -87,5 +88,9 @@ export function assumedLine(fields, now) {
     const topics = names.length === 1 ? names[0] : words.text('assumed.topicCount', { n: names.length });
     return words.text('assumed.for', { value, topics });
   });
+  // Keys that are read as ids get prefixes, whatever the key patterns of the settings are.
+  const prefixes = report.redis.tagging?.ids ? (prefixesOf(report) ?? []).filter(({ isAssumed }) => isAssumed) : [];
+  if (prefixes.length > 0)
+    items.push(words.text('assumed.pattern', { pattern: words.list(prefixes.map(({ pattern }) => pattern)) }));
   return items.length > 0 ? words.text('embed.assumed', { values: words.list(items) }) : '';
 }

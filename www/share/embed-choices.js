@@ -7,6 +7,8 @@ export class EmbedChoices {
   width = innerWidth < 700 ? 'phone' : 'article';
   isLive = false;
   loadsOnApproach = false;
+  /** Whether a pasted figure used the script of a release whose files lack the loader. */
+  hasOlderFiles = false;
   /** These are undefined until the author sets them. @type {string | undefined} */
   theme;
   /** @type {string | undefined} */
@@ -34,7 +36,8 @@ export class EmbedChoices {
   }
 
   /** @param {Figure} pasted */
-  #restore({ place, files, hasChart }) {
+  #restore({ place, files, hasChart, lacksLoader = false }) {
+    this.hasOlderFiles = lacksLoader;
     this.size = this.hasYourKey = this.theme = undefined;
     this.place = place ?? this.place;
     if (place === 'html') [this.isLive, this.loadsOnApproach] = [files !== undefined, !hasChart];

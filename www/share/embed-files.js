@@ -44,8 +44,8 @@ export function folderField(words, { usual, initial, offered }, onChange) {
     'aria-describedby': hint.id,
   });
   input.addEventListener('input', () => onChange(input.value.trim().replace(/[^/]$/, '$&/') || undefined));
-  const label = el('label', { class: 'embed-values' }, el('b', {}, words.text('embed.folder')), input);
-  if (!offered || offered === initial) return el('div', {}, label, hint);
+  const label = el('label', {}, el('b', {}, words.text('embed.folder')), input);
+  if (!offered || offered === initial) return el('div', { class: 'embed-folder' }, label, hint);
   // Pasted code may come from anyone, so its script is never adopted unasked.
   const use = el('button', { type: 'button', class: 'link under' }, words.text('embed.useFolder', { folder: offered }));
   const offer = el('p', { class: 'hint' }, words.text('embed.pastedFolder', { host: new URL(offered).host }), ' ', use);
@@ -54,5 +54,5 @@ export function folderField(words, { usual, initial, offered }, onChange) {
     input.focus();
     offer.remove();
   });
-  return el('div', {}, label, hint, offer);
+  return el('div', { class: 'embed-folder' }, label, hint, offer);
 }

@@ -49,6 +49,7 @@ import { settledPairing } from './pairing.js';
  * @property {'html' | 'mdx' | 'iframes'} [place] the kind of site that its code is for
  * @property {{folder: string, isPath: boolean}} [files] where its code loads the files from: a path, or an address on any origin
  * @property {boolean} [hasChart] whether its code has a static chart
+ * @property {boolean} [lacksLoader] whether its code has the script that figures had before co-partition-lazy.js
  * @property {string} [link] the scenario that it had when it was pasted or last edited
  */
 /**

@@ -1,0 +1,6 @@
+site_name: With MkDocs
+theme: { name: mkdocs, highlightjs: false }
+markdown_extensions:
+  - pymdownx.snippets:
+      base_path: figures
+      check_paths: true
