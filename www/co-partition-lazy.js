@@ -1,6 +1,7 @@
 // Leaves a page's figures static until a reader needs one, and then loads co-partition-define.js.
 
-import { fetchEarly } from './base/early-fetch.js';
+import { fetchEngineEarly } from './base/engine-download.js';
+import { noticeOf } from './early/load-notice.js';
 import { StaticControls, cardOf, controlsOf, isPointing, languageOf } from './early/static-controls.js';
 import { addButton } from './prose/set-button.js';
 import { el } from './ui/dom.js';
@@ -8,13 +9,9 @@ import { el } from './ui/dom.js';
 const TAG = 'co-partition';
 /** As in element/room.js. */
 const NEAR = '600px';
-const FAILED = {
-  en: ['The live figure failed to load. ', 'Try again'],
-  id: ['Gambar interaktif gagal dimuat. ', 'Coba lagi'],
-};
 
-/** The elements that wait for the files, each with the place for its notice. @type {Map<Element, Element>} */
-const waiting = new Map();
+/** The elements that wait for the files. @type {Set<Element>} */
+const waiting = new Set();
 let isLoading = false;
 let failures = 0;
 
@@ -27,17 +24,21 @@ const importAgain = () =>
 
 /** @param {Element} element the one that needs the engine */
 async function load(element) {
-  if (!waiting.has(element)) waiting.set(element, controlsOf(element)?.field.status ?? el('p', { role: 'status' }));
+  // A defined element loads itself.
+  if (customElements.get(TAG)) return;
+  waiting.add(element);
+  for (const host of isLoading ? [element] : waiting) {
+    controlsOf(host)?.field.showLoading();
+    noticeOf(host).showProgress(languageOf(cardOf(host) ?? host));
+  }
   if (isLoading) return;
   isLoading = true;
-  for (const [host, notice] of waiting) {
-    if (controlsOf(host)) controlsOf(host)?.field.showLoading();
-    else notice.remove();
-  }
   // The element would ask for it only after its scripts have run.
-  fetchEarly(new URL('./pkg/copartition_bg.wasm', import.meta.url));
+  fetchEngineEarly(new URL('./pkg/copartition_bg.wasm', import.meta.url));
   try {
     await import('./co-partition-define.js').catch((error) => (failures > 0 ? importAgain() : Promise.reject(error)));
+    // Only a figure takes over its notice.
+    for (const host of waiting) if (host.localName !== TAG) noticeOf(host).hide();
   } catch {
     isLoading = false;
     failures += 1;
@@ -45,16 +46,14 @@ async function load(element) {
   }
 }
 
-/** @param {Element} notice @param {Element} element */
-function showFailure(notice, element) {
-  const [why, again] = FAILED[languageOf(cardOf(element) ?? element)];
-  const button = el('button', { type: 'button' }, again);
-  button.addEventListener('click', () => {
-    controlsOf(element)?.focusControl();
+/** @param {Element} element */
+function showFailure(element) {
+  const controls = controlsOf(element);
+  controls?.field.status.replaceChildren();
+  noticeOf(element).showFailure(languageOf(cardOf(element) ?? element), () => {
+    controls?.focusControl();
     load(element);
   });
-  notice.replaceChildren(why, button);
-  if (!notice.isConnected) element.prepend(notice);
 }
 
 /** Downloads the scripts. They define nothing, so the engine stays unloaded. */
@@ -64,6 +63,7 @@ const prefetch = () => import('./co-partition.js').catch(() => {});
 function prepareFigure(figure, card) {
   if (figure.hasAttribute('static')) return;
   const controls = new StaticControls(figure, card);
+  controls.isIdle = true;
   controls.onIntent = (isUsed) => (isUsed ? load(figure) : prefetch());
   figure.addEventListener('change', ({ target }) => {
     if (!(target instanceof HTMLInputElement)) return;

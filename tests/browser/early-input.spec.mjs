@@ -104,12 +104,11 @@ test('a figure keeps its one key', async ({ page }) => {
   expectSamePlace(before, await live.boundingBox());
 });
 
-test('after a failure the fallback is alone, and the next try has the keys', async ({ page, problems }) => {
+test('after a failure the next try has the keys', async ({ page, problems }) => {
   const requested = new Promise((resolve) => page.route('**/*.wasm', resolve, { times: 1 }));
   await VIEWS.playground(page);
   await early(page).pressSequentially('maple\n');
   await (await requested).abort();
-  await expect(early(page)).toHaveCount(0);
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('.add')).toBeVisible();
   await expect.poll(() => keysOf(page)).toContain('maple');

@@ -11,7 +11,9 @@ const test = base.extend({
       const page = await browser.newPage();
       const [playground, mapping, , , snippet] = await copyFigures(page, process.env.COPARTITION_URL);
       await page.close();
-      await use({ playground, mapping, snippet: snippet.replace('<co-partition', '$& id="topics"') });
+      const marked = snippet.replace('<co-partition', '$& id="topics"');
+      // Without its marker, a snippet is a live figure that has no key field.
+      await use({ playground, mapping, marked, snippet: marked.replace(' data-snippet', '') });
     },
     { scope: 'worker' },
   ],
@@ -70,8 +72,8 @@ test('pointing at a field loads only the scripts', async ({ page, codes }) => {
   await post(page, codes.mapping);
   await page.getByRole('radio', { name: '12' }).check();
   expect(paths).not.toContain('/co-partition.js');
-  await key(page).hover();
-  await page.evaluate(() => import('./co-partition.js').then(() => null));
+  await Promise.all([page.waitForResponse('**/co-partition.js'), key(page).hover()]);
+  await page.waitForLoadState('networkidle');
   expect([paths.filter((path) => path.includes('pkg/')), await isDefined(page)]).toEqual([[], false]);
   await key(page).focus();
   await expect(figure(page).locator('button[aria-pressed="true"]')).toHaveText('12');
@@ -145,18 +147,13 @@ test('a figure without a static form loads on approach', async ({ page }) => {
   await expect(page.locator('.frame')).toBeVisible();
 });
 
-for (const file of ['{co-partition-define.js,*.wasm}', '*.wasm'])
-  test(`without ${file}, the figure stays, and the next try has the key`, async ({ page, codes, problems }) => {
-    await page.route(`**/${file}`, (route) => route.abort());
-    await post(page, codes.mapping);
-    await key(page).fill('maple');
-    await expect(page.getByText(/failed to load/)).toBeVisible();
-    await expect(page.locator('.cp-card figcaption:visible')).toContainText('1 of 10');
-    await page.unrouteAll();
-    await page.getByRole('button', { name: 'Try again' }).click();
-    await expect(page.locator('.result')).toContainText('maple');
-    for (const problem of problems.splice(0)) expect(problem).toContain('ERR_FAILED');
-  });
+test('a snippet has no button, and goes live with another figure', async ({ page, codes }) => {
+  await post(page, codes.marked + codes.mapping);
+  await expect(key(page)).toBeVisible();
+  await expect(page.getByRole('button')).toHaveCount(0);
+  await key(page).focus();
+  await expect(figure(page).locator('.frame')).toBeVisible();
+});
 
 test('without scripts, a playground has its result, counts and chart, and no control', async ({ browser, codes }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
@@ -209,6 +206,7 @@ test('a pasted figure keeps its form and its path, and the dialog stays in place
   await reopen(page, `<script type="module" src="/blog/copartition/co-partition-define.js"></script>${element}`);
   await expect(page.getByLabel('Files are at')).toHaveValue('/blog/copartition/');
   await expect(page.getByLabel('Load on approach')).toBeChecked();
+  await expect(page.getByText('from an older version')).toBeVisible();
   await act(page, 'copy-element').click({ trial: true });
   const boxes = () => Promise.all([page.getByRole('dialog'), act(page, 'copy-element')].map(rounded));
   const before = await boxes();
@@ -225,6 +223,7 @@ test("another origin's script is offered by name, and not adopted", async ({ pag
     '<script src="//cdn.example/x/co-partition-lazy.js"></script><co-partition link="v1:b=9" compact caption>',
   );
   await expect(page.getByLabel('Files are at')).toHaveValue('/copartition/');
+  await expect(page.getByText('from an older version')).toHaveCount(0);
   await page.getByRole('button', { name: 'Use https://cdn.example/x/' }).click();
   await expect(page.getByLabel('Files are at')).toHaveValue('https://cdn.example/x/');
 });

@@ -67,7 +67,7 @@ test("what one element could not load is there for all once it is, and each lose
   await page.route("**/*.wasm", ways["is missing"]);
   await page.goto("/");
   await page.evaluate(() => document.querySelector("main").append(document.createElement("co-partition")));
-  const lines = page.locator("co-partition .failed");
+  const lines = page.locator("co-partition [role=status]", { hasText: "failed" });
   // The example stays where it is the answer.
   await expect(page.getByText("Only 1 of 10 keys has matching partitions.")).toBeVisible();
   await page.locator("co-partition").last().scrollIntoViewIfNeeded();

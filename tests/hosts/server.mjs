@@ -19,13 +19,14 @@ const TYPES = {
 /**
  * Serves a folder on a free port.
  * @param {string} folder
- * @param {{charset?: string, headers?: Record<string, string>, page?: string, hold?: (path: string) => unknown}} [how] what it says of the encoding of pages; further
- * headers; what stands in `page.html`; and what a response waits for
+ * @param {{charset?: string, headers?: Record<string, string>, page?: string, hold?: (path: string) => unknown, send?: Function}} [how] what it says of the encoding of pages; further
+ * headers; what stands in `page.html`; what a response waits for; and what may answer in place of a file
  */
-export async function serve(folder, { charset, headers = {}, page, hold } = {}) {
+export async function serve(folder, { charset, headers = {}, page, hold, send } = {}) {
   const server = createServer(async ({ url }, answer) => {
     const path = posix.normalize(decodeURIComponent(new URL(url, "http://localhost").pathname));
     await hold?.(path);
+    if (send?.(path, answer)) return;
     if (page && path === "/page.html")
       return answer.writeHead(200, { "content-type": TYPES.html }).end(`<!doctype html><title>A page</title><link rel="icon" href="data:,">${page}`);
     const file = join(folder, path.endsWith("/") ? `${path}index.html` : path);

@@ -1,6 +1,6 @@
 // Where the element's own files are, and nothing else knows: beside this module, or inside a page that brings them all.
 
-import { fetchOnce } from './early-fetch.js';
+import { fetchEngine } from './engine-download.js';
 
 /** Each address written out, so that bundlers find it and bring the file along. */
 const ADDRESSES = {
@@ -81,7 +81,7 @@ export async function load(file) {
     return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
   }
   const address = ADDRESSES[file]();
-  let answer = await fetchOnce(address);
+  let answer = await (file === 'pkg/copartition_bg.wasm' ? fetchEngine(address) : fetch(address));
   // A server that bundles while a page is written answers with a module, unless it is asked for a style sheet.
   if (file.endsWith('.css') && answer.headers.get('content-type')?.includes('javascript')) answer = await fetch(address, { headers: { accept: 'text/css' } });
   if (!answer.ok) throw new Error(`${answer.status} for ${answer.url}`);

@@ -1,5 +1,6 @@
 // The form that an element's attributes ask for: the full page, a playground, a figure, or a compact figure with or without a caption, and which controls it has.
 
+import { controlsIn, listedIn } from './controls-attribute.js';
 import { CONTROLS } from './field-table.js';
 
 /** The link fields that `controls` can list; figure/fields.js builds their controls. */
@@ -18,7 +19,7 @@ const LEVELS = ['all', 'playground', 'basic', 'none'];
 /** @param {{controls: string | null, isCompact: boolean, hasCaption?: boolean, isStatic: boolean}} attributes @returns {Form} */
 export function formOf({ controls, isCompact, hasCaption, isStatic }) {
   const isLevel = LEVELS.includes(controls ?? '');
-  const listed = isLevel || isStatic ? [] : (controls?.match(/[^\s,]+/g) ?? []).map((item) => item.split('='));
+  const listed = isLevel || isStatic ? [] : listedIn(controls);
   const names = [...new Set(listed.map(([name]) => name))];
   const options = Object.fromEntries(listed.flatMap(([name, values]) => (values ? [[name, values.split('|')]] : [])));
   const isField = (/** @type {string} */ name) => CONTROL_FIELDS.includes(name);
@@ -33,8 +34,7 @@ export function formOf({ controls, isCompact, hasCaption, isStatic }) {
 /** @param {Element} host */
 export const formIn = (host) =>
   formOf({
-    // `controls` is a boolean attribute of <video>, so minifiers remove its value.
-    controls: host.getAttribute(host.getAttribute('controls') === '' ? 'data-controls' : 'controls'),
+    controls: controlsIn(host),
     isCompact: host.hasAttribute('compact'),
     hasCaption: host.hasAttribute('caption'),
     isStatic: host.hasAttribute('static'),

@@ -7,8 +7,8 @@ import { el, exactField, isComposing, onPaste, setAttribute, setText } from '../
 
 /** The messages have not loaded yet. */
 const TEXTS = {
-  en: { label: 'Type a key', loading: 'Loading…', entered: 'entered' },
-  id: { label: 'Ketik key', loading: 'Memuat…', entered: 'masuk' },
+  en: { label: 'Type a key', loading: 'Loading…', entered: 'entered', ready: 'Ready when you finish the word' },
+  id: { label: 'Ketik key', loading: 'Memuat…', entered: 'masuk', ready: 'Siap setelah kata ini selesai' },
 };
 
 export class EarlyField {
@@ -16,11 +16,16 @@ export class EarlyField {
   entered = [];
   input = exactField('input', { enterkeyhint: 'enter' });
   status = el('span', { role: 'status' });
+  /** Whether an input method has an unfinished word, which a swap of the field would commit and then repeat. */
+  isComposing = false;
+  onAdd = () => {};
   #texts = TEXTS.en;
 
   /** @param {() => boolean} hasList whether the view takes many keys */
   constructor(hasList) {
     const { input } = this;
+    for (const type of ['compositionstart', 'compositionend', 'blur'])
+      input.addEventListener(type, () => (this.isComposing = type === 'compositionstart'));
     input.addEventListener('keydown', (event) => {
       if (event.key !== 'Enter' || isComposing(event) || !hasList() || input.value === '') return;
       this.add({ line: input.value });
@@ -43,6 +48,11 @@ export class EarlyField {
   add(entered) {
     this.entered.push(entered);
     this.showLoading();
+    this.onAdd();
+  }
+
+  showReady() {
+    setText(this.status, this.#texts.ready);
   }
 
   showLoading() {

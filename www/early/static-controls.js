@@ -1,8 +1,9 @@
 // The key field and buttons of a static figure. They record what the reader does, and the live figure replays it.
 
-import { formIn } from '../base/form.js';
+import { controlsIn, listedIn } from '../base/controls-attribute.js';
 import { adopt, el } from '../ui/dom.js';
 import { EarlyField } from './field.js';
+import { dimResults, showPress, valuesIn } from './presses.js';
 import { ROW_STYLE } from './static-style.js';
 
 /** The loader and the element are bundled apart, and share the controls of a figure through this property of it. */
@@ -22,10 +23,8 @@ export const isPointing = (move) => move instanceof PointerEvent && move.pointer
 /** The card that can stand in for a figure; `null` if the figure shows nothing without the engine. @param {Element} host @returns {HTMLElement | null} */
 export function cardOf(host) {
   if (host.matches('[lesson], [concealed], [autoplay], [link*="lesson="]')) return null;
-  const { kind } = formIn(host);
-  return kind === 'playground' || kind === 'captioned'
-    ? host.querySelector(kind === 'playground' ? '.cp-play' : '.cp-card')
-    : null;
+  if (controlsIn(host) === 'playground') return host.matches('[static]') ? null : host.querySelector('.cp-play');
+  return host.matches('[compact][caption]') ? host.querySelector('.cp-card') : null;
 }
 
 /** @param {Element} host @returns {StaticControls | undefined} */
@@ -34,17 +33,19 @@ export const controlsOf = (host) => Reflect.get(host, SHARED);
 export class StaticControls {
   /** The buttons that were pressed and the edits that were asked for, in order. @type {(HTMLButtonElement | (() => void))[]} */
   pending = [];
-  /** Resolves once no pointer is down on the card, so that a swap never splits a click. @type {Promise<unknown> | undefined} */
-  released;
+  /** Whether a pointer is down on the card. A swap would split its click. */
+  isPressed = false;
+  /** Whether the figure is live only because another one was used. It then reports neither progress nor a failure. */
+  isIdle = false;
   /** Called when the reader points at a control, or uses one. @type {(isUsed: boolean) => void} */
   onIntent = () => {};
   /** Whether the live figure has taken over. */
   isReplaced = false;
-  /** Whether the element has given up, and says so itself. */
-  isStopped = false;
   field;
   #card;
   #root;
+  /** The values that the card's chart is for. */
+  #chartedValues;
 
   /** @param {Element} host @param {HTMLElement} card */
   constructor(host, card) {
@@ -53,6 +54,8 @@ export class StaticControls {
     const isPlayground = card.matches('.cp-play');
     this.field = new EarlyField(() => isPlayground);
     this.field.label(languageOf(card));
+    this.field.onAdd = () => this.#dimIfStale();
+    this.#chartedValues = valuesIn(card);
     // A router may restore a copy of the page, which has the row without its shadow root.
     const row = card.querySelector('.cp-row') ?? el('div', { class: 'cp-row' });
     this.#root = row.attachShadow({ mode: 'open' });
@@ -84,13 +87,23 @@ export class StaticControls {
 
   /** Says that the figure is loading, and asks for it. */
   use() {
-    if (!this.isStopped) this.field.showLoading();
+    this.isIdle = false;
+    this.field.showLoading();
+    this.#dimIfStale();
     this.onIntent(true);
+  }
+
+  #dimIfStale() {
+    const hasEdits = this.field.entered.length > 0 || this.pending.some((one) => typeof one === 'function');
+    dimResults(this.#card, hasEdits || valuesIn(this.#card) !== this.#chartedValues);
   }
 
   /** The snippet's own control, and the key field or one button. @param {Element} host */
   #figureControls(host) {
-    const [{ fields }, texts, { input }] = [formIn(host), TEXTS[languageOf(this.#card)], this.field];
+    const [texts, { input }] = [TEXTS[languageOf(this.#card)], this.field];
+    const fields = listedIn(controlsIn(host)).map(([name]) => name);
+    // Its author chose a figure that needs no engine.
+    if (host.hasAttribute('data-snippet')) return [el('slot')];
     if (!fields.includes('yours')) {
       const name = host.matches('[panel="records"], [link*="panel=records"]') ? 'play' : 'explore';
       return [el('slot'), el('button', { type: 'button', name }, texts[name])];
@@ -107,16 +120,26 @@ export class StaticControls {
         const [target] = event.composedPath();
         const isButton = target instanceof HTMLButtonElement && target.name !== '';
         if (!isButton && target !== this.field.input) return;
-        if (type === 'click' && isButton) this.pending.push(target);
+        if (type === 'click' && isButton) {
+          // The live switch moves only with its next report, so it would take two presses for one.
+          const undone = target.name === 'tags' ? this.pending.indexOf(target) : -1;
+          if (undone < 0) this.pending.push(target);
+          else this.pending.splice(undone, 1);
+          showPress(target);
+        }
         if (type !== 'pointermove') this.use();
         else if (isPointing(event)) this.onIntent(false);
       });
     this.#card.addEventListener('pointerdown', () => {
-      this.released = new Promise((resolve) => {
+      this.isPressed = true;
+      const listening = new AbortController();
+      const release = () => {
+        listening.abort();
         // The click follows the release.
-        for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
-          addEventListener(type, () => setTimeout(resolve, 50), { once: true, capture: true });
-      });
+        setTimeout(() => (this.isPressed = false), 50);
+      };
+      for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
+        addEventListener(type, release, { capture: true, signal: listening.signal });
     });
   }
 }

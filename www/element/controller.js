@@ -198,6 +198,11 @@ export class Controller {
   }
 
   #showFallback() {
+    this.#early.hide();
+    this.#stopView();
+  }
+
+  #stopView() {
     this.#life.abort();
     this.loop.stop();
     this.evaluator.working.end();
@@ -216,10 +221,11 @@ export class Controller {
 
   /** @param {unknown} error */
   #fail(error) {
-    this.#showFallback();
+    this.#stopView();
     const { signal } = (this.#failure = new AbortController());
     const { host, room, store } = this;
-    return showFailure(error, { host, room, language: store.language, retry: () => this.connect() }, signal);
+    const retry = () => void (signal.aborted || this.connect());
+    return showFailure(error, { host, room, store, early: this.#early, retry }, signal);
   }
 
   /** @param {Promise<unknown>} loading */
@@ -242,6 +248,7 @@ export class Controller {
     this.#kind = kind;
     if (kind === 'lesson' || !this.room.isTaken) {
       const { signal } = this.#life;
+      if (!this.room.isTaken) this.#early.showProgress();
       return this.#failOnError(kind === 'lesson' ? this.#teach(signal) : this.#start(signal));
     }
     // The engine was released or restarted.
@@ -274,6 +281,7 @@ export class Controller {
     if (this.room.isTaken) return undefined;
     this.room.prepare(lesson.element, !this.store.can.tools);
     this.#early.hide();
+    this.#early.stop();
     this.room.give(lesson.element);
     this.room.tell('cp-ready');
     return undefined;
@@ -324,7 +332,7 @@ export class Controller {
     ];
     for (const step of steps) {
       await pause();
-      await this.#early.released;
+      await this.#early.awaitPause();
       const choice = this.#snippet.take();
       if (choice) this.actions.edit(...choice);
       const isOutdated = signal.aborted || this.loop.isStopped || this.loop.isStale || this.#lacksMessages;

@@ -1,16 +1,21 @@
 // Stands in for a view's controls until the engine arrives, and then hands over what was typed, pasted or pressed, and the focus.
 
 import { formIn } from '../base/form.js';
+import { isAlone } from '../base/files.js';
 import { EarlyField } from '../early/field.js';
+import { noticeOf } from '../early/load-notice.js';
 import { StaticControls, cardOf, controlsOf } from '../early/static-controls.js';
 import { acceptAnywhere } from '../keys/anywhere.js';
+import { startTyping } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
-import { liveControl } from './live-control.js';
+import { focusIfInView, liveControl } from './live-control.js';
 
 /** @typedef {import('../early/field.js').Entered} Entered */
 
 /** In milliseconds. The focus may move while two figures wait for each other. */
 const MAX_WAIT = 2000;
+/** In milliseconds. Between two syllables, an input method ends a composition and starts the next at once. */
+const POLL = 50;
 
 export class EarlyInput {
   #host;
@@ -31,9 +36,33 @@ export class EarlyInput {
     this.#element = el('div', { class: 'early' }, this.#field.input, this.#field.status);
   }
 
-  /** Resolves once no click on the static figure is under way. */
-  get released() {
-    return controlsOf(this.#host)?.released;
+  /** Resolves once the reader is in the middle of neither a click nor a composed word. */
+  async awaitPause() {
+    const controls = controlsOf(this.#host);
+    const field = controls?.field ?? this.#field;
+    while (controls?.isPressed || (field.isComposing && field.input.isConnected)) {
+      if (field.isComposing) field.showReady();
+      await new Promise((resolve) => setTimeout(resolve, POLL));
+    }
+  }
+
+  /** Shows the download's progress, unless nobody waits for this figure. */
+  showProgress() {
+    const notice = noticeOf(this.#host);
+    if (isAlone() || controlsOf(this.#host)?.isIdle) notice.hide();
+    else notice.showProgress(this.#store.language);
+  }
+
+  /** Says that a file failed to load, unless nobody waits for this figure. Any use of it is a retry. @param {() => void} retry */
+  showFailure(retry) {
+    const controls = controlsOf(this.#host);
+    if (controls) controls.onIntent = (isUsed) => isUsed && retry();
+    if (controls?.isIdle) return;
+    noticeOf(this.#host).showFailure(this.#store.language, () => {
+      if (controls) controls.focusControl();
+      else this.#field.input.focus();
+      retry();
+    });
   }
 
   /** Lets the static figure that the reader is using become live first. */
@@ -48,11 +77,10 @@ export class EarlyInput {
     const [host, element, { can, lesson, language }] = [this.#host, this.#element, this.#store];
     const { kind, fields } = formIn(host);
     const hasInput = can.keyList || (fields.includes('yours') && !host.hasAttribute('concealed'));
-    const controls = controlsOf(host);
-    if (controls) controls.isStopped = false;
+    const card = hasInput && lesson === '' && !this.#shown && cardOf(host);
+    const controls = controlsOf(host) ?? (card ? new StaticControls(host, card) : undefined);
+    if (controls) controls.onIntent = (isUsed) => isUsed && !controls.isReplaced && this.showProgress();
     if (!hasInput || lesson !== '' || controls) return this.hide();
-    const card = !this.#shown && cardOf(host);
-    if (card) return void new StaticControls(host, card);
     setAttribute(element, 'data-form', kind);
     setAttribute(element, 'data-only', fields.length === 1);
     setAttribute(element, 'data-later', fields.indexOf('yours') > 0);
@@ -73,13 +101,10 @@ export class EarlyInput {
     this.#element.remove();
   }
 
-  /** Nothing is loading any more. A static figure keeps its controls, and what was typed. */
+  /** Nothing is loading any more. The controls stay, with what was typed. */
   stop() {
-    this.hide();
-    const controls = controlsOf(this.#host);
-    if (!controls) return;
-    controls.isStopped = true;
-    setText(controls.field.status, '');
+    noticeOf(this.#host).hide();
+    setText((controlsOf(this.#host)?.field ?? this.#field).status, '');
   }
 
   /** @param {{element: HTMLElement, replay?: (entered: Entered[]) => void}} view @param {() => void} show puts the view in the fallback's place */
@@ -90,20 +115,23 @@ export class EarlyInput {
     show();
     const live = view.element.querySelector('[data-field="add"], [data-field="yours"]');
     if (live instanceof HTMLInputElement) {
-      // This also commits a word that a phone's keyboard is composing.
-      if (focused === early) live.focus({ preventScroll: true });
-      if (early.value !== '') {
+      if (focused === early) focusIfInView(live);
+      const isTyped = early.value !== '';
+      // An empty field stays empty while it has the focus, although the figure then shows its author's key.
+      if (isTyped || live.matches(':focus')) {
         live.value = early.value;
         live.setSelectionRange(early.selectionStart, early.selectionEnd);
-        live.dispatchEvent(new Event('input', { bubbles: true }));
-        early.value = '';
-      } else if (live.matches(':focus')) live.select();
+        startTyping(live);
+      }
+      if (isTyped) live.dispatchEvent(new Event('input', { bubbles: true }));
+      early.value = '';
       if (entered.length > 0) view.replay?.(entered.splice(0));
     }
+    this.hide();
     this.stop();
     if (!controls) return;
     controls.isReplaced = true;
-    if (focused instanceof HTMLButtonElement) liveControl(view.element, focused)?.focus({ preventScroll: true });
+    if (focused instanceof HTMLButtonElement) focusIfInView(liveControl(view.element, focused));
     for (const pending of controls.pending.splice(0)) {
       if (typeof pending === 'function') pending();
       else if (pending.name !== 'explore') liveControl(view.element, pending)?.click();

@@ -19,3 +19,9 @@ export function liveControl(view, { name, value }) {
   const controls = /** @type {HTMLElement[]} */ ([...view.querySelectorAll(selector)]);
   return controls.find(isVisible);
 }
+
+/** Leaves a reader who has scrolled away in place. Chrome on Android ignores `preventScroll`. @param {HTMLElement} [control] */
+export function focusIfInView(control) {
+  const box = control?.getBoundingClientRect();
+  if (box && box.bottom > 0 && box.top < innerHeight) control?.focus({ preventScroll: true });
+}

@@ -1,5 +1,7 @@
 // Carries the reader's choice and focus from a pasted snippet into the live figure that replaces it.
 
+import { focusIfInView } from './live-control.js';
+
 export class SnippetChoice {
   #host;
   /** @type {Element | null} */
@@ -26,6 +28,6 @@ export class SnippetChoice {
       figure.querySelectorAll(".fields :is([aria-pressed='true'], [aria-checked='true'], select)")
     );
     // Only the visible one takes it.
-    if (hadFocus) for (const control of controls) control.focus({ preventScroll: true });
+    if (hadFocus) for (const control of controls) focusIfInView(control);
   }
 }

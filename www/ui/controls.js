@@ -9,6 +9,9 @@ import { enterAt, oneStop } from './one-stop.js';
 /** Fields whose text the user has typed. @type {WeakSet<Element>} */
 const typed = new WeakSet();
 
+/** Keeps a field's text as if the user had typed it. @param {HTMLInputElement} input */
+export const startTyping = (input) => void typed.add(input);
+
 /** Lets the focused field show a value that was not typed, as after Back. @param {ShadowRoot} root */
 export function stopTyping({ activeElement }) {
   if (activeElement) typed.delete(activeElement);

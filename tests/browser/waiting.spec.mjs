@@ -1,0 +1,199 @@
+// What a figure does while its files load, and when they fail.
+
+import { readFileSync } from 'node:fs';
+import { constants, createGzip } from 'node:zlib';
+
+import { serve } from '../hosts/server.mjs';
+import { copyFigures } from '../post.mjs';
+import { article } from './article.mjs';
+import { hold } from './downloads.mjs';
+import { axe, test as base, expect, sideways } from './support.mjs';
+
+const test = base.extend({
+  codes: [
+    async ({ browser }, use) => {
+      const page = await browser.newPage();
+      const [playground, mapping, , , snippet] = await copyFigures(page, process.env.COPARTITION_URL);
+      const [redis] = await copyFigures(page, `${process.env.COPARTITION_URL}index.html`, { link: 'v1:panel=redis' });
+      await page.close();
+      await use({ playground, mapping, snippet, redis });
+    },
+    { scope: 'worker' },
+  ],
+});
+
+const post = (page, figure, more) => article(page, { figure, script: 'co-partition-lazy.js', ...more });
+const key = (page) => page.locator('.cp-row input:not([type="radio"])');
+const failure = (page) => page.getByRole('status').filter({ hasText: 'Loading failed' });
+const chart = (page) => page.locator('.cp-card svg:visible');
+const SHARED_PARTS = '**/{part-*,controller}.js';
+
+test('the bar follows an engine that the host compresses', async ({ page, codes }) => {
+  test.skip(!process.env.SITE, 'Only the bundler knows the size of the engine.');
+  const engine = readFileSync(`${process.env.SITE}/pkg/copartition_bg.wasm`);
+  const gzip = createGzip({ level: 1, flush: constants.Z_SYNC_FLUSH });
+  const send = (path, response) =>
+    path.endsWith('.wasm') &&
+    gzip.pipe(response.writeHead(200, { 'content-type': 'application/wasm', 'content-encoding': 'gzip' }));
+  const host = await serve(process.env.SITE, { page: `<meta charset="utf-8">${codes.mapping}`, send });
+  await page.goto(`${host.address}/page.html`);
+  await key(page).focus();
+  const quarter = Math.floor(engine.length / 4);
+  for (const quarters of [1, 2, 3]) {
+    gzip.write(engine.subarray((quarters - 1) * quarter, quarters * quarter));
+    const bar = page.getByRole('progressbar', { name: 'Loading the figure' });
+    await expect.poll(() => bar.evaluate(({ value }) => value)).toBeCloseTo(quarters / 4, 3);
+  }
+  gzip.end(engine.subarray(3 * quarter));
+  await expect(page.locator('.frame')).toBeVisible();
+  await expect(page.getByRole('progressbar')).toHaveCount(0);
+  await host.close();
+});
+
+test('a stepper and a tab show each press at once, and the chart is dimmed until it is true', async ({
+  page,
+  codes,
+}) => {
+  const release = await hold(page, '**/*.wasm');
+  await post(page, codes.playground);
+  const count = page.locator('.cp-counts span b').last();
+  const step = (name) => page.getByRole('button', { name: `${name} notifications` }).click();
+  for (const [name, value, opacity] of [
+    ['Add a partition to', '9', '0.35'],
+    ['Remove a partition from', '8', '1'],
+    ['Remove a partition from', '7', '0.35'],
+    ['Remove a partition from', '6', '0.35'],
+  ]) {
+    await step(name);
+    await expect(count).toHaveText(value);
+    await expect(chart(page)).toHaveCSS('opacity', opacity);
+  }
+  await page.getByRole('button', { name: 'Load' }).click();
+  await expect(page.locator('[aria-current]')).toHaveText('Load');
+  await page.getByRole('button', { name: 'Mapping' }).click();
+  await page.evaluate(() =>
+    addEventListener('cp-ready', ({ target }) =>
+      requestAnimationFrame(() => setTimeout(() => (window.firstPainted = target.sentence))),
+    ),
+  );
+  release();
+  await expect(page.locator('[data-field="b"]')).toHaveValue('6');
+  await expect.poll(() => page.evaluate(() => window.firstPainted)).toContain('All 10 keys');
+});
+
+for (const presses of [1, 2])
+  test(`the switch is where ${presses} early presses left it`, async ({ page, codes }) => {
+    const release = await hold(page, '**/*.wasm');
+    await post(page, codes.redis);
+    for (let press = 0; press < presses; press += 1) await page.getByRole('switch').click();
+    await expect(page.getByRole('switch')).toBeChecked({ checked: presses === 1 });
+    release();
+    await expect(page.locator('.frame')).toBeVisible();
+    await page.locator('co-partition').evaluate(({ settled }) => settled);
+    await expect(page.getByRole('switch')).toBeChecked({ checked: presses === 1 });
+  });
+
+for (const [name, visit, field] of [
+  ['a figure', (page, codes) => post(page, codes.mapping), key],
+  ['the page', (page) => page.goto('/', { waitUntil: 'commit' }), (page) => page.locator('.early input')],
+])
+  test(`${name} goes live only after a composed word, and has it once`, async ({ page, codes }) => {
+    const release = await hold(page, '**/*.wasm');
+    await visit(page, codes);
+    await field(page).focus();
+    const keyboard = await page.context().newCDPSession(page);
+    const compose = (text) =>
+      keyboard.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+    await compose('とう');
+    release();
+    await expect(page.getByText('Ready when you finish the word')).toBeVisible();
+    await compose('とうきょう');
+    await keyboard.send('Input.insertText', { text: '東京' });
+    const live = page.locator('.frame :is(.add, [data-field="yours"])');
+    await expect(live).toBeFocused();
+    await expect(live).toHaveValue('東京');
+  });
+
+test("the essay's emptied field stays empty", async ({ page }) => {
+  const release = await hold(page, '**/*.wasm');
+  await page.goto('/essay/index.html', { waitUntil: 'commit' });
+  await key(page).pressSequentially('x');
+  await page.keyboard.press('Backspace');
+  release();
+  const live = page.locator('#hash .frame input');
+  await expect(live).toBeFocused();
+  await expect(live).toHaveValue('');
+  await page.keyboard.type('oak');
+  for (let letter = 0; letter < 3; letter += 1) await page.keyboard.press('Backspace');
+  await expect(page.locator('#hash .result')).toContainText('user-40');
+  await page.keyboard.type('elm');
+  await expect(live).toHaveValue('elm');
+});
+
+test('a reader who has scrolled away stays there, also where `preventScroll` is ignored', async ({ page, codes }) => {
+  await page.addInitScript(() => {
+    const { focus } = HTMLElement.prototype;
+    HTMLElement.prototype.focus = function () {
+      focus.call(this);
+    };
+  });
+  const release = await hold(page, '**/*.wasm');
+  await post(page, codes.mapping, { after: 40 });
+  await key(page).fill('maple');
+  await page.evaluate(() => scrollTo(0, 800));
+  release();
+  await expect(page.locator('.result')).toContainText('maple');
+  expect(await page.evaluate(() => scrollY)).toBe(800);
+});
+
+for (const file of ['{co-partition-define.js,*.wasm}', '*.wasm', 'en.compact.json'])
+  test(`without ${file}, only the used figure says so, and a retry has its key`, async ({ page, codes, problems }) => {
+    await page.setViewportSize({ width: 360, height: 1400 });
+    await page.route(`**/${file}`, (route) => route.abort());
+    await post(page, codes.mapping + codes.snippet);
+    const boxes = () => Promise.all([key(page), page.locator('#next')].map((one) => one.boundingBox()));
+    const before = await boxes();
+    await key(page).fill('maple');
+    await expect(failure(page)).toHaveText('Loading failed. Try again, or reload the page.');
+    await page.waitForLoadState('networkidle');
+    await expect(failure(page)).toHaveCount(1);
+    expect(await boxes()).toEqual(before);
+    const [line, card] = await Promise.all(
+      [failure(page), page.locator('.cp-card').first()].map((one) => one.boundingBox()),
+    );
+    expect([line.y - card.y, line.height, await sideways(page)]).toEqual([-12, 16, 0]);
+    await expect(page.getByText('Loading…')).toHaveCount(0);
+    await axe(page, 'co-partition');
+    await page.unrouteAll();
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.locator('.result').first()).toContainText('maple');
+    await expect(failure(page)).toHaveCount(0);
+    for (const problem of problems.splice(0)) expect(problem).toContain('ERR_FAILED');
+  });
+
+test('a figure that loads on approach says that it failed', async ({ page, problems }) => {
+  await page.route('**/*.wasm', (route) => route.abort());
+  await post(page, '<co-partition compact caption><p>One of ten keys matches.</p></co-partition>');
+  await expect(failure(page)).toBeVisible();
+  problems.splice(0);
+});
+
+test('a browser that caches a failed shared part is told to reload', async ({ playwright, launchOptions, codes }) => {
+  const args = [...launchOptions.args, '--disable-blink-features=ModuleMapDoNotCacheFailedFetch'];
+  const browser = await playwright.chromium.launch({ ...launchOptions, args });
+  const page = await browser.newPage({ baseURL: process.env.COPARTITION_URL });
+  await page.route(SHARED_PARTS, (route) => route.abort());
+  await post(page, codes.mapping);
+  await Promise.all([page.waitForEvent('requestfailed'), key(page).hover()]);
+  await page.waitForLoadState('networkidle');
+  await page.unroute(SHARED_PARTS);
+  await key(page).fill('maple');
+  await expect(failure(page)).toContainText('reload the page');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(failure(page)).toContainText('reload the page');
+  await expect(key(page)).toHaveValue('maple');
+  await page.reload();
+  await key(page).fill('maple');
+  await expect(page.locator('.result')).toContainText('maple');
+  await browser.close();
+});

@@ -1,0 +1,88 @@
+// Shows on a figure's top edge that it is loading, or has failed to. It takes no room, so nothing moves.
+
+import { followDownload } from '../base/engine-download.js';
+import { adopt, el } from '../ui/dom.js';
+
+/** The loader and the element are bundled apart, and share the notice of a figure through this property of it. */
+const SHARED = Symbol.for('copartition.notice');
+/** In pixels. The line lies across the figure's border, between the text before it and its first control. */
+const RAISED = 12;
+
+/** A browser may cache a script's failure for as long as the page is open, so the line names both remedies. */
+const TEXTS = {
+  en: {
+    loading: 'Loading the figure',
+    failed: 'Loading failed. ',
+    retry: 'Try again',
+    reload: ', or reload the page.',
+  },
+  id: { loading: 'Memuat gambar', failed: 'Gagal dimuat. ', retry: 'Coba lagi', reload: ', atau muat ulang.' },
+};
+
+// A quick load shows no bar.
+const STYLE = `
+:host { all: initial !important; display: block !important; position: relative !important; z-index: 2 !important; color-scheme: inherit !important; }
+progress { position: absolute; left: 10px; width: calc(100% - 20px); height: 3px; appearance: none; border: 0; background: #878f9860; color: light-dark(#14171a, #eceef0); animation: wait 0.2s; }
+::-webkit-progress-bar { background: none; }
+::-webkit-progress-value { background: currentColor; }
+::-moz-progress-bar { background: currentColor; }
+@keyframes wait { from, to { opacity: 0; } }
+p { position: absolute; left: 10px; margin: 0; border-radius: 4px; background: light-dark(#eaedf0, #22272d); color: light-dark(#14171a, #eceef0); font: 12px/16px system-ui, sans-serif; white-space: nowrap; }
+p:not(:empty) { padding: 0 6px; }
+button { margin: -4px 0; padding: 4px 0; border: 0; background: none; color: inherit; font: inherit; text-decoration: underline; cursor: pointer; }
+@media print { progress, p { display: none; } }
+`;
+
+class LoadNotice {
+  #host;
+  #element = el('span');
+  #bar = el('progress');
+  #line = el('p', { role: 'status' });
+
+  /** @param {Element} host */
+  constructor(host) {
+    this.#host = host;
+    const root = this.#element.attachShadow({ mode: 'open' });
+    adopt(root, STYLE);
+    root.append(this.#bar, this.#line);
+  }
+
+  /** @param {'en' | 'id'} language */
+  showProgress(language) {
+    this.#bar.ariaLabel = TEXTS[language].loading;
+    this.#line.replaceChildren();
+    this.#show(language, true);
+  }
+
+  /** @param {'en' | 'id'} language @param {() => void} retry */
+  showFailure(language, retry) {
+    const texts = TEXTS[language];
+    const button = el('button', { type: 'button' }, texts.retry);
+    button.addEventListener('click', retry);
+    this.#show(language, false);
+    // Nothing is visible above the top of a document, such as an iframe's.
+    const above = this.#element.getBoundingClientRect().top + scrollY;
+    this.#line.style.top = `${-Math.min(RAISED, Math.abs(above))}px`;
+    this.#line.replaceChildren(texts.failed, button, texts.reload);
+  }
+
+  hide() {
+    followDownload(this.#bar, false);
+    this.#element.remove();
+  }
+
+  /** @param {string} language @param {boolean} isLoading */
+  #show(language, isLoading) {
+    this.#element.lang = language;
+    this.#bar.hidden = !isLoading;
+    followDownload(this.#bar, isLoading);
+    const parent = this.#host.shadowRoot ?? this.#host;
+    if (this.#element.parentNode !== parent) parent.prepend(this.#element);
+  }
+}
+
+/** @param {Element} host @returns {LoadNotice} */
+export function noticeOf(host) {
+  if (!(SHARED in host)) Reflect.set(host, SHARED, new LoadNotice(host));
+  return Reflect.get(host, SHARED);
+}
