@@ -98,7 +98,7 @@ for (const [id, setup] of Object.entries(FIGURES))
       const code = await shownCode(page);
       const gallery = readFileSync(new URL('../../www/essay/figures.html', import.meta.url), 'utf8');
       expect(new RegExp(`<co-partition id="${id}" (.*)>`).exec(gallery)[1]).toBe(
-        /<co-partition (.*)>/.exec(code)[1].replace(/ style=".*?"/, ''),
+        /<co-partition (.*)>/.exec(code)[1].replace(/ style=".*?"| data-snippet/g, ''),
       );
       if (NEED_ENGINE.includes(id)) expect(code).toMatch(/^<script .*\n<div .*\n<co-partition /);
       else await expectSnippetWorks(page, browser);
