@@ -192,7 +192,7 @@ test('on loopback the join slide says what to do, and a jump shows the introduct
   page,
 }) => {
   await page.goto('/#v1:lesson=partitions&view=present');
-  await expect(page.locator('.join-slide')).toContainText('run copartition-workshop');
+  await expect(page.locator('.join-slide')).toContainText('run npx ./copartition-VERSION.tgz');
   await page.keyboard.press('PageDown');
   await expect(page.locator('.intro h2')).toHaveText('Your app sends stock prices');
   const steps = page.getByRole('combobox', { name: 'Go to a step' });
