@@ -21,9 +21,10 @@ const SETTLED = 1500;
 /** In a page, before its own scripts. */
 function watch() {
   addEventListener('cp-ready', () => performance.mark('ready'));
-  // The early input is there once the element is defined, and is seen a frame later.
+  // The early input is there once the element is defined, and is seen a frame later. A static figure has it in its own row.
   customElements.whenDefined('co-partition').then(() => requestAnimationFrame(() => setTimeout(() => {
-    if (document.querySelector('co-partition')?.shadowRoot.querySelector('.early input')) performance.mark('input');
+    const figure = document.querySelector('co-partition');
+    if ((figure?.querySelector('.cp-row') ?? figure)?.shadowRoot?.querySelector('input')) performance.mark('input');
   })));
   window.longest = window.shift = 0;
   new PerformanceObserver((shifts) => {
