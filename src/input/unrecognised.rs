@@ -4,6 +4,7 @@ use alloc::collections::BTreeSet;
 
 use super::{
     HEAD_BYTES,
+    document::Node,
     kafka::Header,
     pattern::Pattern,
     redis::signature,
@@ -18,6 +19,7 @@ use crate::redis::{
 /// Text in which [`classify`](super::classify) found no keys, records, cluster output, client settings or Redis commands to analyze.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the text")]
 pub struct Unrecognised {
     /// What the text seems to be.
     pub kind: TextKind,
@@ -27,6 +29,8 @@ pub struct Unrecognised {
     pub is_redis: bool,
     /// Whether it has a Lua script for Redis.
     has_script: bool,
+    /// Whether it is JSON that is cut off, too large or too deep to be parsed.
+    is_unparsed_json: bool,
 }
 
 impl Unrecognised {
@@ -37,12 +41,14 @@ impl Unrecognised {
             has_secret: syntax::has_secret(text),
             is_redis: kind != TextKind::Link && signature::is_about_redis(head),
             has_script: signature::has_script(head),
+            is_unparsed_json: kind == TextKind::Json && Node::json(text.trim()).is_none(),
         }
     }
 
     /// Like [`TextKind::message_id`], but the message for text about Redis asks for Redis input.
     pub const fn message_id(self) -> &'static str {
         match self.kind {
+            TextKind::Json if self.is_unparsed_json && !self.is_redis => "observed.unsupported.json.limits",
             kind if !self.is_redis => kind.message_id(),
             TextKind::Configuration => "observed.unsupported.redis.configuration",
             TextKind::Code if self.has_script => "observed.unsupported.redis.script",

@@ -30,6 +30,18 @@ impl Report {
     pub(crate) fn join_ignores(&self, check: CheckKind) -> bool {
         self.settings.is_joined() && !self.is_single() && !is_needed(check, self.settings.join_kind())
     }
+
+    pub(crate) fn has_foreign_key_join(&self) -> bool {
+        self.settings.join_kind() == Join::ForeignKey && !self.is_single()
+    }
+
+    /// Whether a foreign-key join looks up topic B with another partitioner than the one that wrote it.
+    #[cfg(feature = "say")]
+    pub(crate) fn misroutes_foreign_keys(&self) -> bool {
+        self.has_foreign_key_join()
+            && super::is_computed(&self.settings.b.client)
+            && self.verdict.failed().any(|check| check == CheckKind::Partitioner)
+    }
 }
 
 impl Conditions {

@@ -215,6 +215,7 @@ fn shared_sections(
         has_pending_key_check: false,
         has_cross_slot_error: scenario.observed.sources.iter().any(|source| source.kind == SourceKind::CrossSlot),
         group_doubts: consumers::doubts::Doubts::of(placements, &topics, &load, &consumers)?,
+        group_with_headroom: None,
         missing_keys: scenario.missing_rows(),
         master_shares_as_typed: Vec::new(),
         #[cfg(feature = "chart")]

@@ -20,7 +20,7 @@ use serde::Serialize;
 
 pub use super::load::choices::CountChoice;
 use super::{label, weight};
-use crate::report::kind::{PlanAction, PlanReason};
+use crate::report::kind::{OptionKind, PlanAction, PlanReason};
 use crate::{
     cache::{Budget, Job, Resumable},
     partitioner::PartitionCount,
@@ -293,6 +293,30 @@ fn search_options(scenario: &Scenario, sweep: &Sweep, goal: Goal, budget: &Budge
     let cache_key = (sweep.traffic.topic.clone(), key_settings, parameters, goal);
     let start = || Ok(Search::new(scenario, sweep, goal));
     SEARCH.run((scenario.data.cache(), cache_key), budget, start, |search| search.resume(scenario, parameters, budget))
+}
+
+/// The group that leaves headroom, if the plan's larger group keeps up without any.
+pub(super) fn group_with_headroom(
+    scenario: &Scenario,
+    plan: &PlanReport,
+    budget: &Budget,
+) -> Resumable<Option<PlanOption>> {
+    static SEARCH: Job<(Topic, Keyed, Parameters, Goal), Search> = Job::with_cache_size(1);
+    let is_tight = |option: &PlanOption| {
+        option.kind() == OptionKind::MoreConsumers
+            && option.enough
+            && option.share > plan.limit * TARGET * (1.0 + EPSILON)
+    };
+    if !plan.options.iter().any(is_tight) {
+        return Ok(None);
+    }
+    let (parameters, goal) = (Parameters::of(scenario), Goal::of(scenario).with_headroom());
+    let sweep = run_sweep(scenario, parameters, budget)?;
+    let cache_key = (sweep.traffic.topic.clone(), planned_topic(scenario).keyed.clone(), parameters, goal);
+    let start = || Ok(Search::of_group_sizes(&sweep, goal));
+    let resume = |search: &mut Search| search.resume(scenario, parameters, budget);
+    let search = SEARCH.run((scenario.data.cache(), cache_key), budget, start, resume)?;
+    Ok(search.found.iter().find(|option| option.enough).cloned())
 }
 
 fn action(choice: &Choice, current_count: Option<u32>) -> PlanAction {

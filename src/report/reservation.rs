@@ -7,6 +7,7 @@ use super::{
     load::{KeyCandidate, traits::Order},
     panel::{self, consumers::ConsumersAnswer, load::LoadAnswer, records::RecordsAnswer},
     plan::{EPSILON, TARGET, lag::sum},
+    redis::CommandRow,
     weight,
 };
 use crate::{
@@ -27,6 +28,10 @@ pub(crate) enum Reservation {
     MissingKeys(u32),
     /// The result is about a condition that this kind of join does not need.
     NotNeeded,
+    /// Records replays a join by key in place of a foreign-key join.
+    NotReplayed,
+    /// The busiest consumer's share of a stated rate exceeds its stated capacity.
+    OverCapacity,
     /// One topic of a join with a global table has a salt, which the lookup may drop.
     SaltedLookup,
     /// A key format rejects keys, which no load includes.
@@ -72,6 +77,8 @@ pub(crate) enum Reservation {
     OtherHotKeys,
     /// The tag that commands need is a constant or a field's name, so it puts all ids of a family in one slot.
     OneSlotForAllIds,
+    /// A blocking command has no number where its timeout belongs. That value is removed, and may have been a variable.
+    NoTimeout,
 }
 
 impl Report {
@@ -96,6 +103,9 @@ impl Report {
         let skipped = skipped.or((seems_even && self.load.has_rejected_rows).then_some(Reservation::RejectedRows));
         match panel {
             Panel::Load => skipped.or_else(|| self.about_load()),
+            Panel::Consumers if is_clear && !has_join && self.group_doubts.is_over_capacity() => {
+                Some(Reservation::OverCapacity)
+            }
             Panel::Consumers => match panel::consumers::answer(self) {
                 ConsumersAnswer::Balanced => skipped
                     .or_else(|| self.about_balance())
@@ -129,6 +139,9 @@ impl Report {
             Panel::Lag => {
                 skipped.or_else(|| self.about_headroom().or_else(|| self.about_capacity()).filter(|_| is_clear))
             }
+            Panel::Redis if is_clear && self.redis.command.rows.iter().any(CommandRow::lacks_timeout) => {
+                Some(Reservation::NoTimeout)
+            }
             Panel::Redis => {
                 let gathered = self.redis.tagging.as_ref()?.gathered_family();
                 gathered.filter(|_| is_clear).map(|_| Reservation::OneSlotForAllIds)
@@ -143,8 +156,8 @@ impl Report {
 
     /// Whether a reservation says that the panel's problem may be none.
     pub(crate) fn doubts_problem(&self, panel: Panel) -> bool {
-        use Reservation::{MissingKeys, NotNeeded, SaltedLookup, SkippedKeys};
-        matches!(self.reservation(panel), Some(MissingKeys(_) | NotNeeded | SaltedLookup | SkippedKeys))
+        use Reservation::{MissingKeys, NotNeeded, NotReplayed, SaltedLookup, SkippedKeys};
+        matches!(self.reservation(panel), Some(MissingKeys(_) | NotNeeded | NotReplayed | SaltedLookup | SkippedKeys))
     }
 
     /// Whether a key with different partitions, or a lookup that misses, is shown as a problem.
@@ -200,7 +213,9 @@ impl Report {
                 matches!(panel::consumers::answer(self), ConsumersAnswer::KeysSplit | ConsumersAnswer::KeysTogether)
                     .then_some(Reservation::NotNeeded)
             }
-            Panel::Records if self.join_ignores(CheckKind::Key) => misses().then_some(Reservation::NotNeeded),
+            Panel::Records if self.has_foreign_key_join() => {
+                panel::records::miss_share(self).map(|_| Reservation::NotReplayed)
+            }
             Panel::Records => (misses() && self.has_salted_lookup()).then_some(Reservation::SaltedLookup),
             Panel::Mapping | Panel::Alignment | Panel::Trace => {
                 self.has_salted_lookup().then_some(Reservation::SaltedLookup)
@@ -291,7 +306,7 @@ impl Report {
 
     fn about_partition_counts(&self) -> Option<Reservation> {
         let (group, [fewest, _]) = (self.group_doubts, self.consumers.partitions_each);
-        (fewest > 0 && group.doubled > 0 && !group.has_headroom)
+        (fewest > 0 && group.doubled > 0 && !group.has_headroom())
             .then_some(Reservation::DoubledPartitions(group.doubled))
     }
 

@@ -14,7 +14,7 @@ use crate::{
     },
     observed::diagnose::{FindingKind, Wording},
     report::{
-        evidence::JudgedPair,
+        evidence::{Found, JudgedPair},
         panel::{self, producer},
     },
     scenario::{Panel, TopicId},
@@ -28,6 +28,15 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
     let facts = &voice.report.evidence.judgement.topics[topic.index()];
     let Some(records) = &facts.records else { return Sentence::default() };
     let sample = &records.sample;
+    let found = voice.report.evidence_of(topic);
+    let explained = found.and_then(Found::current_producer).map_or(0, |producer| producer.explained);
+    let all = found.map_or(0, |found| found.observed + found.no_key);
+    // Of a further topic, the report has no counts of records.
+    let earlier = match found {
+        Some(_) if explained == all => "fact.earlier",
+        Some(_) => "fact.earlier.part",
+        None => "fact.earlier.some",
+    };
     let (lead, rest, number) = match fault {
         Fault::NoKeys => ("fact.noKeys", "fact.noKeys.why", 0),
         Fault::MixedKeys(Mixed { keys, schemas: Some(_) }) => ("fact.schemas", "fact.schemas.why", keys),
@@ -39,8 +48,8 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
         Fault::SeveralProducers if sample.split == 0 => ("fact.several", "fact.split.why", 0),
         Fault::SplitKeys if sample.is_scattered => ("fact.split", "fact.scattered.why", sample.split),
         Fault::SeveralProducers | Fault::SplitKeys => ("fact.split", "fact.split.why", sample.split),
-        Fault::EarlierCount(count) if uses_old_count(voice, topic) => ("fact.earlier", "fact.earlier.current", count),
-        Fault::EarlierCount(count) => ("fact.earlier", "fact.earlier.why", count),
+        Fault::EarlierCount(count) if uses_old_count(voice, topic) => (earlier, "fact.earlier.current", count),
+        Fault::EarlierCount(count) => (earlier, "fact.earlier.why", count),
     };
     let [a, b] = sample.mixed.and_then(|mixed| mixed.schemas).unwrap_or_default().map(|id| id.to_string());
     let values = values![
@@ -48,6 +57,8 @@ pub(super) fn fault(voice: &Voice, fault: Fault, topic: TopicId) -> Sentence {
         client = names::title(voice.report.topic_summary(topic).client, &voice.words),
         count = facts.partitions.unwrap_or(0),
         n = number,
+        explained = explained,
+        records = all,
         m = sample.keys.len() as u32,
         partition = number.to_string(),
         a = a,

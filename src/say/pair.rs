@@ -20,15 +20,30 @@ use crate::{
     report::{
         Report, TopicSettings,
         dependency::{counts_differ, is_decided},
+        fix::command::sample,
         is_computed,
         kind::{CheckKind, VerdictKind},
         panel::mapping::{MappingAnswer, depends_on_deserializer, mismatched_traffic, missed_with_same_hash},
         signed::Signed,
     },
-    scenario::{Join, TopicId},
+    scenario::TopicId,
 };
 
 pub(super) mod why;
+
+/// The headline of a foreign-key join whose lookups miss. How the keys of the two topics compare has no bearing on that.
+pub(super) fn foreign_lookups_miss(voice: &Voice) -> Option<Sentence> {
+    let table = voice.report.misroutes_foreign_keys().then_some(&voice.report.settings.b)?;
+    let has_java_hash = names::hash(&table.client, &voice.words).contains(&names::hash("java", &voice.words));
+    let id = match table.partitions {
+        1 => "say.foreign.later",
+        // Two unrelated hashes agree on one key in as many as there are partitions.
+        3.. if !has_java_hash => "say.foreign.most",
+        _ => "say.foreign.some",
+    };
+    let lead = voice.message_with(id, &values![topic = voice.topic_name(table)]);
+    Some(Sentence::new(lead, different_partitioners(voice)))
+}
 
 /// The headline for keys that were compared. It leads with how many match, unless that would mislead or rests on an assumed client.
 pub(super) fn with_keys(voice: &Voice, explanation: Text) -> Sentence {
@@ -256,7 +271,7 @@ pub(super) fn different_partitioners(voice: &Voice) -> Text {
     let [client_a, client_b] = [&settings.a, &settings.b].map(|topic| voice.client_name(topic));
     let [hash_a, hash_b] = [&settings.a, &settings.b].map(|topic| names::hash(&topic.client, &voice.words));
     let values = values![a = &*client_a, b = &*client_b, hashA = hash_a, hashB = hash_b];
-    if settings.join_kind() == Join::ForeignKey {
+    if voice.report.misroutes_foreign_keys() {
         // A foreign-key join compares only topic B's partitioner, and with Java's default instead of topic A's:
         // "{b} hashes differently from the Java client, so foreign-key lookups go to the wrong partition."
         return voice.message_with("why.foreignHash", &values);
@@ -357,7 +372,7 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
     }
     if voice.report.has_only_settings() && *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::Aligned)).answer
     {
-        return Some(voice.plain_message("advice.aligned"));
+        return Some(voice.message_with("advice.aligned", &values![command = sample("TOPIC", None)]).plain());
     }
     let has_failed_check = verdict.failed().next().is_some();
     if !answer.is_problem() || !has_failed_check || voice.report.doubts_problem(voice.panel) {

@@ -127,6 +127,9 @@ impl Preview<'_> {
         let is_aligned = |report: &Report| report.verdict.kind() == VerdictKind::Aligned;
         if self.is_about_join() && remainder::join_problem(self.after).is_some() {
             Sentence::new(voice.message("preview.stillFails"), Text::default())
+        } else if self.is_about_join() && voice.report.misroutes_foreign_keys() && !self.after.misroutes_foreign_keys()
+        {
+            Sentence::new(voice.message("preview.foreignLookups"), voice.message("preview.foreignLookups.rest"))
         } else if is_aligned(self.after) && !is_aligned(voice.report) {
             let rest = all_clear::deciding_value(&after).unwrap_or_else(|| voice.message("preview.newRecords"));
             Sentence::new(voice.message("preview.aligned"), rest)

@@ -1,9 +1,9 @@
 //! Puts a [`Reservation`] at the start of a result's text.
 
-use alloc::string::ToString;
+use alloc::{format, string::ToString};
 
 use super::{
-    Sentence, Text, Voice, conditional, names,
+    Sentence, Text, Voice, conditional, fields, names,
     panel::{asks_for_input, headline_text, load},
 };
 use crate::{
@@ -21,8 +21,11 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
             "reserved.uneven"
         }
         Reservation::NoHeadroom => "reserved.headroom",
+        Reservation::OverCapacity => "reserved.overCapacity",
         Reservation::MissingKeys(_)
         | Reservation::NotNeeded
+        | Reservation::NotReplayed
+        | Reservation::NoTimeout
         | Reservation::UnorderedTable
         | Reservation::OtherDefault
         | Reservation::SkippedKeys
@@ -32,6 +35,7 @@ pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
         | Reservation::MissingAssignor
         | Reservation::ObservedProblem
         | Reservation::OtherHotKeys => "reserved.partly",
+        Reservation::NullKeys if voice.report.settings.join_kind() == Join::Global => "reserved.nulls.may",
         Reservation::NullKeys => "reserved.nulls",
         Reservation::SaltedJoin | Reservation::SaltedLookup => "reserved.salted",
         Reservation::SplitElsewhere => "reserved.split",
@@ -70,6 +74,9 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
             both("reserved.global.lead", "reserved.notNeeded.rest")
         }
         Reservation::NotNeeded => both("reserved.foreignKey.lead", "reserved.notNeeded.rest"),
+        Reservation::NotReplayed => both("reserved.notReplayed.lead", "reserved.notReplayed.rest"),
+        Reservation::NoTimeout => both("reserved.timeout.lead", "reserved.timeout.rest"),
+        Reservation::OverCapacity => over_capacity(voice, plain.lead),
         Reservation::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
         Reservation::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
         Reservation::DoubledPartitions(n) => {
@@ -152,6 +159,15 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
             (conditional::under(voice, group, &plain.lead), plain.rest)
         }
     }
+}
+
+/// The overload, the balance, and the way to a group that is large enough.
+fn over_capacity(voice: &Voice, balance: Text) -> (Text, Text) {
+    let values = values![ratio = voice.words.ratio(voice.report.group_doubts.utilization)];
+    let label = voice.plain_message("reserved.overCapacity.plan");
+    let to_plan =
+        if voice.is_in_page { fields::button("panel", Panel::Plan.id(), label) } else { format!("{label}.").into() };
+    (voice.message_with("reserved.overCapacity.lead", &values), Text::join([balance, to_plan]))
 }
 
 /// The library's default assignor, and the assumed one.
@@ -246,7 +262,14 @@ mod tests {
             (&format!("{hot_group}&panel=lag"), "The cluster output shows a problem"),
             ("a=12&data=7168&rate=9000&capacity=1200&members=12&panel=lag", "The link lacks its 7,168 keys"),
             ("topics=2&a=24&b=3&join=global&patterns=sku-<1..800>&panel=consumers", "Every instance reads the whole"),
-            ("topics=2&a=24&b=3&join=foreign-key&patterns=sku-<1..800>&panel=records", "Kafka Streams routes each"),
+            ("topics=2&a=24&b=3&join=foreign-key&patterns=sku-<1..800>&panel=records", "Records does not replay"),
+            (
+                "a=12&patterns=k-<1..50000>&rate=20000&capacity=1000&members=4&panel=consumers",
+                "The busiest consumer gets 5.0",
+            ),
+            ("a=12&rows=&rate=20000&capacity=1000&members=4&panel=consumers", "The busiest consumer gets 5.00×"),
+            ("panel=redis&rows=&redis.command=BLPOP%20jobs:high%20_", "The server rejects this command unless"),
+            ("panel=redis&rows=&redis.command=BZMPOP%20_%201%20jobs%20MIN", "The server rejects this command unless"),
             ("topics=2&b=6&join=global&rows=acme,70;b,5&b.salt=4&panel=records", "The join works if the lookup drops"),
             (
                 "topics=2&b=6&join=global&rows=acme&b.null=20&panel=mapping",
@@ -316,7 +339,7 @@ mod tests {
             ("a=4&change=12&members=12&rate=6000&capacity=700&panel=lag", "With 12 partitions, the consumers keep up."),
             ("topics=2&b=6&join=keyed&a.salt=9&a.salted=hot&b.salt=9&b.salted=hot&panel=mapping", "No key is hot now"),
             ("topics=2&b=6&join=keyed&a.null=40&a.name=prices&panel=mapping", "40% of prices, and are never stored"),
-            ("panel=redis&redis.command=BLPOP%20jobs:high%20_", "must be its timeout"),
+            ("panel=redis&redis.command=BLPOP%20jobs:high%200.5", "The command runs."),
         ] {
             let (_, headline, _) = answer(&format!("patterns=cust-<1..900>&{fields}"));
             assert!(headline.contains(part), "{headline}");

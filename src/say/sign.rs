@@ -70,7 +70,8 @@ fn names_outliers(Voice { report, panel, .. }: &Voice) -> bool {
 }
 
 fn traced_key_matches(voice: &Voice) -> bool {
-    let trace = voice.report.trace.as_ref().filter(|_| voice.panel == Panel::Trace);
+    let is_about_key = voice.panel == Panel::Trace && !voice.report.misroutes_foreign_keys();
+    let trace = voice.report.trace.as_ref().filter(|_| is_about_key);
     trace.is_some_and(|trace| trace.a.partition.is_some() && trace.a.partition == trace.b.partition)
 }
 

@@ -54,7 +54,7 @@ pub struct Issue {
 /// | `key-not-a-boolean`, `key-not-a-uuid`, `key-not-hex`, `key-not-base64` | the named key format rejected a key, which was skipped |
 /// | `no-column` | the data has no such key column |
 /// | `too-many-rows` | salting was turned off, because it would give more than a million keys |
-/// | `not-a-range`, `too-many-keys` | an entry of `patterns` is malformed, or would pass ten million keys, and was skipped |
+/// | `not-a-range`, `too-many-keys`, `too-many-placeholders` | an entry of `patterns` is malformed, or would pass ten million keys or eight placeholders, and was skipped |
 /// | `not-a-share`, `shares-over-100` | a share is not from 0 to 100%, and was skipped; the shares exceed 100%, and were scaled down |
 /// | `needs-key-list` | patterns and shares were ignored, because the data is not one column of keys |
 /// | `counted` | the data has [counts by partition](super::Table::counted) instead of keys, so the topic's settings cannot change |
@@ -123,6 +123,7 @@ pub const CODES: &[&str] = &[
     AMBIGUOUS_CLIENT,
     "not-a-range",
     "too-many-keys",
+    "too-many-placeholders",
     "not-a-share",
     "shares-over-100",
     "needs-key-list",

@@ -20,6 +20,7 @@ const SPREAD: [u32; 2] = [0x9E37_79B1, 0x0E8B_2F51];
 /// Why a text that is meant as a pattern is none. The values are issue codes.
 pub(crate) const NOT_A_RANGE: &str = "not-a-range";
 pub(crate) const TOO_MANY_KEYS: &str = "too-many-keys";
+const TOO_MANY_PLACEHOLDERS: &str = "too-many-placeholders";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Pattern {
@@ -162,6 +163,9 @@ impl Pattern {
         parts.push(Part::Text(literal + rest));
         parts.retain(|part| !matches!(part, Part::Text(text) if text.is_empty()));
         let pattern = Self { parts };
+        if pattern.placeholders() > MAX_PLACEHOLDERS {
+            return Err(TOO_MANY_PLACEHOLDERS);
+        }
         if fit([&pattern]) { Ok(Some(pattern)) } else { Err(TOO_MANY_KEYS) }
     }
 

@@ -9,7 +9,7 @@ const keyField = (page) => page.locator('.add').first();
 test('on a phone, a note that is expanded comes into view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await open(page, `${OWN}&join=keyed&rows=acme,70;b,5;c,5;d,5&panel=load`, false);
-  await page.getByRole('button', { name: 'A salt breaks this join.' }).click();
+  await page.getByRole('button', { name: 'No salt is offered, since it would break the join.' }).click();
   await expect(page.getByText('Salt only events whose order does not matter')).toBeInViewport();
 });
 

@@ -50,9 +50,9 @@ test('under a join, a note replaces the salt, and its button leads to the slider
     await page.goto('about:blank');
     await open(page, link, false);
     if (hasOtherFix) await act(page, 'preview').click();
-    await expect(page.locator('.fix')).toContainText('A salt breaks this join.');
+    await expect(page.locator('.fix')).toContainText('No salt is offered, since it would break the join.');
     await expect(page.locator('.fix')).not.toContainText(/Salt .* into/);
-    await page.getByText('A salt breaks this join.').click();
+    await page.getByText('No salt is offered, since it would break the join.').click();
     await expect(page.getByText('Salt only events whose order does not matter')).toBeVisible();
     await act(page, 'not-joined').click();
     await expect(page.getByRole('slider', { name: 'Salt buckets' })).toBeVisible();

@@ -67,7 +67,7 @@ test('"one of 500 tenants has 40%: what helps?" takes at most eight actions', as
   await expect(headline(page)).toContainText('Hot key: tenant-7 has 40%');
   await expect(page.locator('.fix')).toContainText(/salt/i);
   expect((await report(page)).keys.distinct).toBe(500);
-  await user.click(button(page, 'These topics are not joined'));
+  await user.click(button(page, 'Mark as not joined'));
   await expect(button(page, 'Apply')).toBeVisible();
   expect(user.actions).toBeLessThanOrEqual(MAX_ACTIONS);
 });

@@ -67,7 +67,8 @@ function furtherCounts(now, hasCards) {
 
 /** The matching keys of one side, where they are the whole answer; otherwise empty. @param {Report} report @param {Now} now */
 function matchingKeys({ settings, alignment }, { words }) {
-  const isAnswer = ['mapping', 'alignment'].includes(settings.panel) && settings.topics === 2;
+  const needsMatch = !['global', 'foreign-key'].includes(settings.join);
+  const isAnswer = ['mapping', 'alignment'].includes(settings.panel) && settings.topics === 2 && needsMatch;
   const [n, total] = [alignment.keysTogether, alignment.keysTogether + alignment.keysApart];
   return isAnswer && total > 0 && alignment.undecided === 0 ? words.text('list.partOf', { n, total }) : '';
 }

@@ -37,10 +37,12 @@ export class Bar {
     const label = words.text(resize ? 'records.rollout' : 'records.lookup');
     this.#story.element.hidden = report.settings.topics === 1;
     this.#story.update(story, words.text('records.story'), named('story'));
-    setText(this.#label, isShown ? label : '');
     this.#rollout.element.hidden = !resize || !isShown;
     if (resize) this.#rollout.update(resize.rollout, label, named('rollout'));
-    this.#store.element.hidden = !missShare || !isShown;
+    // No rate of the replay holds for a foreign-key join.
+    const hasStores = Boolean(missShare) && report.settings.join !== 'foreign-key';
+    setText(this.#label, isShown && (resize || hasStores) ? label : '');
+    this.#store.element.hidden = !hasStores || !isShown;
     this.#store.update(lookup, label, named('lookup'));
     for (const id of missShare ? STORES : []) {
       const share = missShare?.[id] ?? 0;

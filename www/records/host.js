@@ -47,6 +47,7 @@ export class RecordsHost {
     // Other panels have exactly one part of this name.
     for (const row of [this.controls, this.counts]) row.part.toggle('controls', !row.hidden);
     if (records) this.#parts ??= this.#build();
+    if (this.#parts) this.#parts.playback.isPlain = now.report.settings.join === 'foreign-key';
     this.#parts?.playback.update(isPlayable ? records : undefined, words, now.captioned);
     if (isPlayable && !now.concealed && this.#autoplays()) this.#parts?.playback.autoplay();
     if (!records) return;

@@ -18,6 +18,8 @@ export class Playback {
   #records;
   /** @type {import('../base/words.js').Words | undefined} */
   #words;
+  /** Whether the join is by foreign key, so that no hit or miss of the replay holds for it. */
+  isPlain = false;
   /** The milliseconds until the next step starts. */
   #wait = 0;
   /** The step at which to stop. */
@@ -148,7 +150,10 @@ export class Playback {
     if (!records || !words) return;
     const [step, { steps }] = [Math.ceil(this.#position), records];
     const isAtEnd = this.#position === steps;
-    patch(this.#cells, cells(records, this.#position, words, { width: this.#width, labelOf: this.#labelOf }));
+    patch(
+      this.#cells,
+      cells(records, this.#position, words, { width: this.#width, labelOf: this.#labelOf }, this.isPlain),
+    );
     const start = this.#position === this.#end ? 'player.replay' : 'plan.play';
     player.show({
       action: words.text(player.isPlaying ? 'plan.pause' : start),

@@ -8,11 +8,13 @@ import { eventOf } from './timing.js';
 /** @typedef {import('../base/words.js').Words} Words */
 
 const SIGNS = { hit: 'on', newest: 'on', luck: 'luck', miss: 'off', stale: 'off' };
+/** For a replay that does not model the scenario's join. */
+const PLAIN_SIGNS = { hit: 'neutral', newest: 'on', luck: 'neutral', miss: 'none', stale: 'off' };
 
-/** The sign of a step's outcome; empty if it has none. @param {Records} records @param {number} step */
-function signOf(records, step) {
+/** The sign of a step's outcome; empty if it has none. @param {Records} records @param {number} step @param {boolean} isPlain */
+function signOf(records, step, isPlain) {
   const outcome = eventOf(records, step)?.outcome;
-  return outcome ? SIGNS[outcome] : '';
+  return outcome ? (isPlain ? PLAIN_SIGNS : SIGNS)[outcome] : '';
 }
 
 /** In pixels: a key's character, the cell of the values, and what a cell needs beside its key; see records.css. */
@@ -40,15 +42,15 @@ function textsOf(records, { kind, key, value, step }, words, room) {
   return [words.text(`records.event.${kind}`), output[kind]];
 }
 
-/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {number} time in steps @param {Words} words @param {Room} room */
-export const cells = (records, time, words, room) =>
+/** The slider is the keyboard's way to the same steps, so the cells are no tab stops. @param {Records} records @param {number} time in steps @param {Words} words @param {Room} room @param {boolean} isPlain */
+export const cells = (records, time, words, room, isPlain) =>
   records.events
     .filter((event) => event === eventOf(records, event.step))
     .map((event) => {
       const { step, outcome } = event;
       const [name, output] = textsOf(records, event, words, room);
       const isPlayed = step <= time;
-      const mark = isPlayed ? signOf(records, step) : '';
+      const mark = isPlayed ? signOf(records, step, isPlain) : '';
       const result = mark && el('span', { class: 'hidden' }, words.text(`records.outcome.${outcome}`));
       const title = event.kind === 'lookup' ? event.key : null;
       const attributes = { title, 'data-step': step, 'data-played': isPlayed, 'data-sign': mark };

@@ -190,8 +190,11 @@ fn note_contradictions(request: &Request, report: &Report) {
     for (id, topic, found) in [(TopicId::A, &settings.a, &evidence.a), (TopicId::B, &settings.b, &evidence.b)] {
         let writers: Vec<_> = found.iter().flat_map(|found| &found.candidates).filter(|one| one.certain).collect();
         let [writer] = writers[..] else { continue };
+        // A count that has no room for some records is an earlier one.
+        let has_room = found.as_ref().is_some_and(|found| writer.partitions >= found.coverage.least_count);
+        let partitions = if has_room { writer.partitions } else { topic.partitions };
         let values = [
-            (Setting::Partitions(id), writer.partitions.to_string(), topic.partitions.to_string()),
+            (Setting::Partitions(id), partitions.to_string(), topic.partitions.to_string()),
             (Setting::Client(id), writer.client.clone(), topic.client.clone()),
             (Setting::Format(id), writer.format.into(), topic.format.into()),
         ];

@@ -23,6 +23,7 @@ mod questions;
 mod records;
 mod released;
 mod same_answer;
+mod slips;
 mod twins;
 mod verdicts;
 

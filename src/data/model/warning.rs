@@ -69,6 +69,8 @@ pub enum WarningKind {
     RestUnread,
     /// The partition column has values that are not whole numbers. Their records count without a partition.
     PartitionUnread,
+    /// A list among the values of a JSON array was read as one key, as in a reply to `SCAN`.
+    ListAsKey,
 }
 
 impl WarningKind {
@@ -105,6 +107,7 @@ impl WarningKind {
         Self::FloatIds,
         Self::RestUnread,
         Self::PartitionUnread,
+        Self::ListAsKey,
     ];
 
     /// The kind's id: its name in kebab case, such as `whole-line`. Its localized message has the id `warning.` followed by this one.
@@ -141,6 +144,7 @@ impl WarningKind {
             Self::FloatIds => "float-ids",
             Self::RestUnread => "rest-unread",
             Self::PartitionUnread => "partition-unread",
+            Self::ListAsKey => "list-as-key",
         }
     }
 }

@@ -63,6 +63,7 @@ impl Evidence<'_> {
         });
         partition
             .or_else(|| ignored.map(|name| Warning::new(Kind::OtherArrays, name)))
+            .or_else(|| self.list_among_values(key))
             .or_else(|| self.header())
             .or_else(|| self.format(key))
             .or(foreign)
@@ -74,6 +75,13 @@ impl Evidence<'_> {
 
     fn column(&self, place: u32) -> impl Iterator<Item = &String> {
         values(&self.table.rows, place as usize)
+    }
+
+    /// Keys that are all lists are composite keys.
+    fn list_among_values(&self, key: u32) -> Option<Warning> {
+        let is_list = |text: &&String| text.starts_with("[\"") && text.ends_with(']');
+        let is_mixed = self.shape.form == Form::JsonArrayValues && !self.column(key).all(|text| is_list(&text));
+        self.column(key).find(is_list).filter(|_| is_mixed).map(|list| Warning::new(Kind::ListAsKey, list))
     }
 
     /// Whether the lines could be split differently, or not at all.

@@ -74,7 +74,9 @@ pub fn is_typed(lines: &[&str]) -> bool {
     let modules =
         lines.iter().filter_map(|line| typed::words(line.as_bytes())).filter(|words| is_of_unknown_module(words));
     let statuses = lines.iter().filter(|line| matches!(line.trim(), "OK" | "QUEUED" | "PONG"));
-    commands.len() + modules.count() + statuses.count() == lines.len() && commands.iter().any(is_certain)
+    // The end of a call or of its empty callback.
+    let ends = lines.iter().filter(|line| line.contains(')') && line.chars().all(|sign| "})]; \t".contains(sign)));
+    commands.len() + modules.count() + statuses.count() + ends.count() == lines.len() && commands.iter().any(is_certain)
 }
 
 pub fn is_one_case(word: &[u8]) -> bool {

@@ -189,6 +189,8 @@ pub(crate) enum Wording {
     Unlisted,
     /// The list of members shows that no row was cut off.
     NotHeld,
+    /// `uneven-slots` because one master has far fewer than the others.
+    FewSlots,
     /// `crossslot` for a command whose keys share a slot.
     CrossSlotElsewhere,
     /// `crossslot` where the text names the command, but no keys.

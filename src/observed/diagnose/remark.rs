@@ -31,6 +31,7 @@ pub(crate) enum Remark {
     MatchingClient,
     NoMatchingClient,
     MaybeCustomPartitioner,
+    MaybeSetPartition,
     KeyFormat,
     // Lag
     TotalLag,

@@ -14,10 +14,15 @@ use super::{
 /// A command name or argument; `None` if the text does not show its bytes.
 pub(super) type Argument = Option<Vec<u8>>;
 
+/// Stands in for an argument that cannot be read.
+pub(super) const UNREADABLE: &[u8] = b"_";
+
 /// The comma-separated arguments up to the bracket that closes their list.
 pub(super) fn listed(text: &[u8]) -> Vec<Argument> {
     let mut arguments = Vec::new();
-    for item in items(text).into_iter().map(<[u8]>::trim_ascii).filter(|item| !item.is_empty()) {
+    let mut items: Vec<_> = items(text).into_iter().map(<[u8]>::trim_ascii).filter(|item| !item.is_empty()).collect();
+    items.pop_if(|last| is_function(last));
+    for item in items {
         match item {
             // Node.js ends a long list with `... 20 more items`.
             [b'.', b'.', b'.', b' ', ..] | b"..." | b"ctx" => {}
@@ -30,6 +35,13 @@ pub(super) fn listed(text: &[u8]) -> Vec<Argument> {
         }
     }
     arguments
+}
+
+/// Whether an item is a JavaScript function, which is a callback and is not sent.
+fn is_function(item: &[u8]) -> bool {
+    let code = item.split(|byte| b"\"'`{[".contains(byte)).next().unwrap_or_default();
+    code.split(|byte| !byte.is_ascii_alphanumeric() && *byte != b'_').any(|word| word == b"function")
+        || code.windows(2).any(|pair| pair == b"=>")
 }
 
 /// Splits a list at the commas outside quotes and brackets. An item that the end of the text cuts off is dropped.
@@ -82,13 +94,19 @@ pub(super) fn spaced(text: &[u8]) -> Vec<Argument> {
 
 /// The words of a command, with a placeholder for each unreadable one.
 fn filled(arguments: &[Argument]) -> Vec<Vec<u8>> {
-    arguments.iter().map(|argument| argument.clone().unwrap_or_else(|| b"_".into())).collect()
+    arguments.iter().map(|argument| argument.clone().unwrap_or_else(|| UNREADABLE.into())).collect()
 }
 
 /// The command, if it has several keys and all of them are readable.
 pub(super) fn with_all_keys(arguments: &[Argument]) -> Option<Vec<Vec<u8>>> {
-    let words = filled(arguments);
+    let mut words = filled(arguments);
     let Found::Command(command) = find(&words) else { return None };
+    // A number before a last variable is the timeout, and the variable a callback.
+    if let (Keys::Range(_, -2, _), [.., Some(timeout), None]) = (command.keys, arguments)
+        && timeout.iter().all(|byte| byte.is_ascii_digit() || *byte == b'.')
+    {
+        words.pop();
+    }
     let keys = command.positions(&words);
     let is_readable = |at: &u32| matches!(arguments.get(*at as usize), Some(Some(_)));
     (keys.len() > 1 && command.takes(words.len()) && keys.iter().all(is_readable)).then_some(words)

@@ -4,10 +4,10 @@ use alloc::vec::Vec;
 
 use super::{
     super::{
-        command::{self, Found},
+        command::{self, Found, Keys},
         typed::Line,
     },
-    arguments::{listed, spaced, with_readable_keys},
+    arguments::{UNREADABLE, listed, spaced, with_readable_keys},
     call::literals,
 };
 
@@ -55,14 +55,31 @@ fn named(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     with_readable_keys(&name.into_iter().map(Some).chain(listed(arguments)).collect::<Vec<_>>())
 }
 
-/// Redis Enterprise: `command='sinter', … first-key='a', violating-key='b'`. `None` if the command takes more than keys.
+/// Redis Enterprise: `command='sinter', … first-key='a', violating-key='b'`. Its other arguments are unknown.
 fn with_two_keys(text: &[u8]) -> Option<Vec<Vec<u8>>> {
     let value = |label: &[u8]| {
         let rest = text.get(find(text, label)? + label.len()..)?;
         Some(rest.get(..find(rest, b"'")?)?.to_vec())
     };
-    let words = Vec::from([value(b"command='")?, value(b"first-key='")?, value(b"violating-key='")?]);
-    let Found::Command(command) = command::find(&words) else { return None };
+    let (name, first, second) = (value(b"command='")?, value(b"first-key='")?, value(b"violating-key='")?);
+    let Found::Command(command) = command::find(core::slice::from_ref(&name)) else { return None };
+    let (first, second, unknown) = (&first[..], &second[..], UNREADABLE);
+    let arguments: &[&[u8]] = match command.keys {
+        Keys::Range(1, _, 2) => &[first, unknown, second, unknown],
+        Keys::Range(1, _, 3) => &[first, unknown, unknown, second, unknown, unknown],
+        Keys::Range(1, -2, _) => &[first, second, unknown],
+        Keys::Range(2, ..) => &[unknown, first, second],
+        Keys::Counted(0, 1, 1) => &[b"2", first, second],
+        Keys::Counted(0, 1, _) => &[b"2", first, unknown, second, unknown],
+        Keys::Counted(0, ..) => &[unknown, b"2", first, second],
+        // The server lists the destination last.
+        Keys::Counted(..) => &[second, b"1", first],
+        Keys::Streams => &[b"STREAMS", first, second, unknown, unknown],
+        Keys::Sort => &[first, b"STORE", second],
+        _ => &[first, second],
+    };
+    let mut words: Vec<_> = [&name[..]].iter().chain(arguments).map(|word| word.to_vec()).collect();
+    words.resize(words.len().max(command.arity.unsigned_abs().into()), unknown.into());
     (command.takes(words.len()) && command.positions(&words).len() == 2).then_some(words)
 }
 

@@ -1,11 +1,23 @@
-//! What could make a good answer about the consumer group wrong: unequal numbers of partitions, or another default assignor.
+//! What could make a good answer about the consumer group wrong: an overload, unequal numbers of partitions, or another default assignor.
 
-use super::{ConsumersReport, Members, Weights, rebalance, split_topics};
+use alloc::vec::Vec;
+
+use super::{
+    ConsumersReport, Members, Weights,
+    rebalance::{self, Replay},
+    split_topics,
+};
 use crate::{
     assignor::{Assignor, catalog::User},
     cache::Resumable,
     judge::balance::{Subject, is_uneven},
-    report::{LoadReport, Placements, TopicRow, fix::group::default_assignor, plan::TARGET, topics::ordered},
+    report::{
+        LoadReport, Placements, TopicRow,
+        fix::group::default_assignor,
+        plan::{EPSILON, TARGET},
+        topics::ordered,
+        weight,
+    },
     scenario::{Consumers, Join, Setting},
 };
 
@@ -13,8 +25,10 @@ use crate::{
 pub(crate) struct Doubts {
     /// The number of consumers with at least twice the partitions of another.
     pub doubled: u32,
-    /// Whether a stated capacity leaves the busiest consumer headroom.
-    pub has_headroom: bool,
+    /// The busiest consumer's share of a stated rate, over its stated capacity. The rate is that of the planned topic.
+    pub utilization: Option<f64>,
+    /// Whether the group reads no other topic.
+    pub has_one_topic: bool,
     /// The default of the producers' library, if the assignor is assumed and that one splits a join or overloads a consumer.
     pub other_default: Option<&'static User>,
 }
@@ -32,9 +46,13 @@ impl Doubts {
         for held in &replay.assigned.held {
             counts[held.member as usize] += 1;
         }
-        // The rate is that of one topic, and the shares omit spread records.
-        let is_whole_load = scenario.single && load.a.spread_weight() == 0.0;
-        let stated = scenario.plan.rate.zip(scenario.plan.capacity).zip(group.busiest_share).filter(|_| is_whole_load);
+        let utilization = match scenario.plan.rate.zip(scenario.plan.capacity) {
+            Some((rate, capacity)) => {
+                let share = busiest_share(placements, load, &replay)?;
+                Some(share * rate.thousandths() as f64 / capacity.thousandths().max(1) as f64)
+            }
+            None => None,
+        };
         let is_assumed = scenario.is_own && scenario.assumes(Setting::Assignor) && group.members > 1;
         let other_default = match default_assignor(scenario).filter(|_| is_assumed) {
             Some((assignor, user)) if changes_result(placements, rows, load, assignor)? => Some(user),
@@ -42,12 +60,43 @@ impl Doubts {
         };
         Ok(Self {
             doubled: counts.iter().filter(|count| **count >= 2 * group.partitions_each[0]).count() as u32,
-            has_headroom: stated.is_some_and(|((rate, capacity), share)| {
-                rate.thousandths() as f64 * share <= TARGET * capacity.thousandths() as f64
-            }),
+            utilization,
+            has_one_topic: scenario.single,
             other_default,
         })
     }
+
+    pub fn has_headroom(self) -> bool {
+        self.has_one_topic && self.utilization.is_some_and(|utilization| utilization <= TARGET)
+    }
+
+    pub fn is_over_capacity(self) -> bool {
+        self.utilization.is_some_and(|utilization| utilization > 1.0 + EPSILON)
+    }
+}
+
+/// The largest share of the planned topic that one consumer reads. Without keys, its partitions count as equally busy.
+fn busiest_share(placements: &Placements, load: &LoadReport, replay: &Replay) -> Resumable<f64> {
+    let scenario = placements.scenario;
+    let members = replay.group.members.len();
+    if scenario.share_group {
+        return Ok(1.0 / members.max(1) as f64);
+    }
+    let id = scenario.change.topic();
+    let topic = rebalance::indices_of_a_and_b(scenario)[id.index()];
+    let weights = Weights::new(placements, load)?;
+    let spread = load.topic(id).random_each;
+    let mut by_partition: Vec<_> = weights.of_topic(topic).iter().map(|fixed| weight(*fixed) + spread).collect();
+    if by_partition.iter().all(|weight| *weight == 0.0) {
+        by_partition.fill(1.0);
+    }
+    let mut by_member = alloc::vec![0.0; members];
+    for (owner, weight) in replay.assigned.owners(&replay.group, topic).iter().zip(&by_partition) {
+        if let Some(sum) = owner.and_then(|owner| by_member.get_mut(owner as usize)) {
+            *sum += weight;
+        }
+    }
+    Ok(by_member.into_iter().fold(0.0, f64::max) / by_partition.iter().sum::<f64>())
 }
 
 fn changes_result(

@@ -41,6 +41,11 @@ impl Weights {
         assigned.loads(group, &weight)
     }
 
+    /// The weight of each partition of the topic at this position in the subscription.
+    pub(super) fn of_topic(&self, topic: u32) -> &[u64] {
+        self.0.get(topic as usize).map_or(&[], Vec::as_slice)
+    }
+
     pub(super) fn total(&self) -> u64 {
         self.0.iter().flat_map(|topic| topic.iter()).fold(0, |sum, weight| sum.saturating_add(*weight))
     }

@@ -10,13 +10,14 @@ use alloc::{rc::Rc, vec::Vec};
 use super::{
     Coverage,
     credibility::{KnownCounts, is_credible, is_most},
-    hypothesis::{Hypothesis, plausible_counts, sample_evenly},
+    hypothesis::{Hypothesis, largest_count, plausible_counts, sample_evenly},
     ranking::{Fit, Ranking, Sample, partition_shares},
 };
 use crate::{
     cache::{Budget, Job, Resumable},
+    key::Format,
     partitioner::PartitionCount,
-    scenario::{Seen, Topic},
+    scenario::{Seen, Topic, partitions},
 };
 
 /// Number of rows on which all hypotheses are tested.
@@ -96,14 +97,18 @@ impl Tester<'_> {
 
     /// Ranks all hypotheses on a sample of `rows`, which are those that the `identified` producers do not explain.
     fn rank(&self, rows: &[u32], identified: &[Hypothesis], topic: &Topic) -> Resumable<Rc<Ranking>> {
-        /// The topic's partition count and schema id, and `identified`. The key can omit `rows`, since `identified` determines them.
-        type CacheKey = (PartitionCount, u32, Vec<Hypothesis>);
+        /// The topic's partition count, key format and schema id, and `identified`. The key can omit `rows`, since `identified` determines them.
+        type CacheKey = (PartitionCount, Format, u32, Vec<Hypothesis>);
         static RANK: Job<CacheKey, Ranking> = Job::with_cache_size(MAX_PRODUCERS);
-        let cache_key = (topic.partitions, topic.schema, identified.to_vec());
+        let cache_key = (topic.partitions, topic.format, topic.schema, identified.to_vec());
         let cost = rows.len().min(SAMPLE_SIZE) * RANKING_COST;
         RANK.once((self.seen.table().cache(), cache_key), self.budget, cost, || {
             let summary = self.summary()?;
-            let counts_by_likelihood = plausible_counts(topic.partitions, summary.highest_partition);
+            let mut counts_by_likelihood = plausible_counts(topic.partitions, summary.highest_partition);
+            // A producer with a stale count can assume more partitions than the topic has.
+            let fitting = largest_count(self.seen, &summary.keyed_rows, topic.format, summary.coverage.least_count);
+            let untested = fitting.map(partitions).filter(|count| !counts_by_likelihood.contains(count));
+            counts_by_likelihood.extend(untested);
             let likeliest_count = counts_by_likelihood.first().copied().unwrap_or(topic.partitions);
             // The chance of a lucky match depends on how all keys are distributed, including those already explained.
             let sample_of_all_rows = sample_evenly(&summary.keyed_rows, SAMPLE_SIZE);

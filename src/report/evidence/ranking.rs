@@ -53,6 +53,8 @@ struct Score {
     significance: f64,
     /// A hash of the computed partitions of all keys.
     fingerprint: u64,
+    /// A hash of which keys it matches.
+    match_pattern: u64,
 }
 
 impl Score {
@@ -112,15 +114,16 @@ impl<'a> Sample<'a> {
     fn score(&self, hypothesis: Hypothesis, partitions: impl Iterator<Item = u32>) -> Score {
         let mut matches = 0;
         let mut expected_matches = 0.0;
-        let mut fingerprint = 0;
+        let (mut fingerprint, mut match_pattern) = (0, 0);
         for (key, computed) in self.keys.iter().zip(partitions) {
             fingerprint = mix(fingerprint, computed);
+            match_pattern = mix(match_pattern, u32::from(computed == key.partition));
             matches += u32::from(computed == key.partition);
             expected_matches += key.chance_of(computed, self.shares);
         }
         let chance = (expected_matches / self.keys.len().max(1) as f64).min(1.0);
         let significance = significance(matches, self.keys.len() as u32, chance);
-        Score { hypothesis, matches, chance, significance, fingerprint }
+        Score { hypothesis, matches, chance, significance, fingerprint, match_pattern }
     }
 }
 
@@ -164,6 +167,18 @@ impl DigestCache<'_> {
         }
         let (_, digests) = &self.entries[index];
         digests
+    }
+}
+
+/// Gives the best score's significance to those that match the same keys at the same count. Otherwise a rare key format or client
+/// could win by where it puts a stray key that none of them explains.
+fn level_equal_fits(scores: &mut [Score]) {
+    let Some(best) = scores.iter().max_by(|left, right| left.significance.total_cmp(&right.significance)) else {
+        return;
+    };
+    let (fit, significance) = ((best.match_pattern, best.hypothesis.count), best.significance);
+    for score in scores.iter_mut().filter(|score| (score.match_pattern, score.hypothesis.count) == fit) {
+        score.significance = significance;
     }
 }
 
@@ -212,6 +227,7 @@ impl Ranking {
                 }
             }
         }
+        level_equal_fits(&mut scores);
         // In a tie the likeliest count wins, and then the earlier format, since the sort is stable.
         let has_other_count = |score: &Score| score.hypothesis.count != likeliest_count;
         scores.order_by(|left, right| {

@@ -7,7 +7,6 @@ use alloc::vec::Vec;
 use super::{
     Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Signed,
     plan::{self, PlanAnswer},
-    when_report_is_built,
 };
 use crate::report::{
     dependency::Need,
@@ -19,7 +18,9 @@ pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
     fixes,
     // Like a plan, it needs the partition counts, the group size and the traffic of the whole topic, and shows every fix that it has.
-    dependencies: |report, policy| plan::dependencies(report, policy, Need::Verdict, Need::Verdict),
+    dependencies: |report, policy| {
+        plan::dependencies(report, policy, plan::need_unless_group_is_too_small(report), Need::Verdict)
+    },
     needs_whole_topic: plan::MODEL.needs_whole_topic,
     offered_fixes: plan::MODEL.offered_fixes,
     ..super::DEFAULT
@@ -31,7 +32,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Some(mut plan_report) = plan::compute(context)? else { return Ok(None) };
     plan_report.lag = lag::report(context.scenario, modeled_partition_count(&plan_report), context.budget)?;
-    Ok(when_report_is_built(|report| plan::store(report, plan_report)))
+    plan::update(context, plan_report)
 }
 
 /// The partition count that the user is trying out, or else the topic's current one. A topic that has neither gets the recommended one.

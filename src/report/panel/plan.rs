@@ -42,15 +42,19 @@ pub(super) const MODEL: PanelModel = PanelModel {
 
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Some(plan) = compute(context)? else { return Ok(None) };
-    Ok(when_report_is_built(|report| store(report, plan)))
+    update(context, plan)
 }
 
 /// Adds the plan to the report, without the options that would salt or isolate an empty key.
-pub(super) fn store(report: &mut Report, mut plan: PlanReport) {
-    if report.topic_with_hot_empty_key().is_some() {
-        plan.options.retain(|option| !option.is_salt() && option.kind() != OptionKind::DedicatedPartition);
-    }
-    report.plan = Some(Box::new(plan));
+pub(super) fn update<'a>(context: &Context, mut plan: PlanReport) -> Resumable<Option<ReportUpdate<'a>>> {
+    let group_with_headroom = plan::group_with_headroom(context.scenario, &plan, context.budget)?;
+    Ok(when_report_is_built(|report| {
+        if report.topic_with_hot_empty_key().is_some() {
+            plan.options.retain(|option| !option.is_salt() && option.kind() != OptionKind::DedicatedPartition);
+        }
+        report.plan = Some(Box::new(plan));
+        report.group_with_headroom = group_with_headroom;
+    }))
 }
 
 /// The plan, if the scenario has one. `?` on the result pauses the evaluation when the work budget runs out.
@@ -140,7 +144,17 @@ fn unset_count(report: &Report, policy: Policy) -> Option<Setting> {
 fn need_for_producer(report: &Report) -> Need {
     let has_hot_key =
         report.plan.as_ref().is_some_and(|plan| !plan.has_recommendation() && plan.heaviest_share > plan.limit);
-    if has_hot_key { Need::Fix } else { Need::Verdict }
+    if has_hot_key { Need::Fix } else { need_unless_group_is_too_small(report) }
+}
+
+/// A group that is too small for an even load is so with any producer.
+pub(super) fn need_unless_group_is_too_small(report: &Report) -> Need {
+    let is_too_small = report.plan.as_ref().is_some_and(|plan| {
+        !plan.has_recommendation()
+            && plan.heaviest_share <= plan.limit
+            && plan.min_consumers > Some(plan.recommended.consumers)
+    });
+    if is_too_small { Need::Detail } else { Need::Verdict }
 }
 
 /// Whether the plan depends on this topic's current partition count.

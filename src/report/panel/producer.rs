@@ -23,7 +23,11 @@ use crate::{
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
-    answer: |report| answer(report).into(),
+    answer: |report| {
+        let signed = Signed::from(answer(report));
+        let refutes_count = TopicId::PAIR.into_iter().any(|topic| report.count_above_stated(topic).is_some());
+        if refutes_count && signed.sign == Sign::Clear { signed.with_sign(Sign::Reserved) } else { signed }
+    },
     dependencies,
     offered_fixes,
     yields_to_finding,
@@ -107,6 +111,17 @@ pub(crate) fn producers(identification: &Found) -> Producers<'_> {
         (None, _) => Producers::NoPartitionerFits,
         (Some(only), None) => Producers::One(only),
         (Some(first), Some(second)) => Producers::Several(first, second),
+    }
+}
+
+impl Report {
+    /// The partition count that explains all of a topic's keyed records, if it exceeds a stated count that has room for them too.
+    pub(crate) fn count_above_stated(&self, topic: TopicId) -> Option<u32> {
+        let found = self.evidence_of(topic).filter(|_| !self.is_unset(Setting::Partitions(topic)))?;
+        let Producers::One(producer) = producers(found) else { return None };
+        let stated = self.topic_summary(topic).partitions;
+        let is_above = found.unexplained == 0 && (found.coverage.least_count..producer.partitions).contains(&stated);
+        is_above.then_some(producer.partitions)
     }
 }
 

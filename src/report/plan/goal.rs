@@ -2,7 +2,7 @@
 //!
 //! A *share* is a fraction of all records of the topic. *Utilization* is the fraction of a consumer's capacity that is in use.
 
-use super::{EPSILON, group::Group};
+use super::{EPSILON, TARGET, group::Group};
 use crate::{report::load::HOT, scenario::Scenario};
 
 /// The requirements that a partition count must meet.
@@ -29,6 +29,13 @@ impl Goal {
             min_consumers: Some(rate.div_ceil(capacity).min(u32::MAX.into()) as u32),
             stable_keys,
         }
+    }
+
+    /// The same goal for consumers that use only the [`TARGET`] share of their capacity.
+    pub fn with_headroom(self) -> Self {
+        let capacity_share = self.capacity_share.map(|share| share * TARGET);
+        let min_consumers = capacity_share.map(|share| libm::ceil(1.0 / share - EPSILON) as u32);
+        Self { capacity_share, min_consumers, ..self }
     }
 
     /// A group size, raised if necessary to the number of consumers that an even load needs.

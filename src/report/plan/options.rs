@@ -149,6 +149,13 @@ impl Search {
         Self { goal, is_any_count_enough, stack, found: Vec::new() }
     }
 
+    /// Queues only larger groups, with a partition for each consumer if need be.
+    pub fn of_group_sizes(sweep: &Sweep, goal: Goal) -> Self {
+        let first = Candidate::Consumers(goal.at_least_min_consumers(sweep.parameters.group.size + 1));
+        let stack = Vec::from_iter(should_try_more_consumers(sweep, goal, false).then_some(first));
+        Self { goal, is_any_count_enough: false, stack, found: Vec::new() }
+    }
+
     /// Evaluates the remaining candidates. `?` pauses when the budget runs out, so a candidate is popped only after its evaluation.
     pub fn resume(&mut self, scenario: &Scenario, parameters: Parameters, budget: &Budget) -> Resumable<()> {
         while let Some(&candidate) = self.stack.last() {

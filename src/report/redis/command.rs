@@ -126,6 +126,23 @@ pub struct CommandRow {
     pub other_slot: Option<Word>,
 }
 
+impl CommandRow {
+    /// Whether it is a blocking command without a number in the place of its timeout.
+    pub(crate) fn lacks_timeout(&self) -> bool {
+        let text = |word: &Word| [&*word.before, &word.hashed, &word.after].concat();
+        let timeout = match self.words.first().map(text).unwrap_or_default().to_ascii_lowercase().as_str() {
+            "blmpop" | "bzmpop" => self.words.get(1),
+            "blpop" | "brpop" | "bzpopmin" | "bzpopmax" | "blmove" | "brpoplpush" if self.more_words == 0 => {
+                self.words.last()
+            }
+            _ => None,
+        };
+        timeout
+            .map(text)
+            .is_some_and(|text| text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.'))
+    }
+}
+
 /// A command name or argument, escaped for display.
 ///
 /// A key is split into the hashed part and the text before and after it. Any other argument is entirely in `before`.

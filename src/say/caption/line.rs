@@ -66,7 +66,7 @@ fn mapping(voice: &Voice) -> Option<Text> {
         }
         _ => return None,
     };
-    if settings.topics > 2 || compared == 0 || keys.has_only_record_counts() {
+    if settings.topics > 2 || compared == 0 || keys.has_only_record_counts() || voice.report.has_foreign_key_join() {
         return None;
     }
     if let [row] = &keys.rows[..]

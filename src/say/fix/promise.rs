@@ -7,6 +7,7 @@ use crate::{
     report::{
         Fix, Report,
         fix::{FixKind, Risk, Target},
+        kind::CheckKind,
         panel::plan,
     },
     say::Voice,
@@ -44,6 +45,8 @@ pub(crate) fn promises(voice: &Voice, fix: &Fix) -> Vec<Promise> {
     // The metrics of a join are those of topics A and B.
     let of_others = if fix.breaks.is_empty() { leaves_out } else { Some(Promise::Breaks) };
     let [of_join, of_load] = match fix.target() {
+        // Such a join does not need matching partitions.
+        Target::Key | Target::Count | Target::Partitioner if report.join_ignores(CheckKind::Count) => [None, partition],
         Target::Key | Target::Count | Target::Partitioner => {
             let is_solved = fix.remaining_failures().next().is_none() && fix.kind() != FixKind::AsciiClient;
             let matches = after.and_then(|after| after.matches).map(Promise::Matches);

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     report::{
         Fix,
-        fix::Target,
+        fix::{FixKind, Target},
         panel::{self, plan},
     },
     say::{Voice, key_names, topics},
@@ -53,6 +53,7 @@ pub(crate) fn goal(voice: &Voice) -> Option<String> {
         _ if join.is_some() && has_several_causes => "goal.join",
         Target::Count => "goal.count",
         Target::Key => "goal.key",
+        Target::Partitioner if report.has_foreign_key_join() => "goal.foreignTable",
         Target::Partitioner => "goal.partitioner",
         Target::Consumers if report.settings.is_joined_by_key() => "goal.coLocate",
         Target::Consumers => "goal.balance",
@@ -69,7 +70,11 @@ pub(crate) fn goal(voice: &Voice) -> Option<String> {
             "goal.capacity"
         }
     };
-    Some(voice.message_with(id, &values![pair = scope::pair(voice)]).plain())
+    Some(
+        voice
+            .message_with(id, &values![pair = scope::pair(voice), table = voice.topic_name(&report.settings.b)])
+            .plain(),
+    )
 }
 
 const fn is_of_join(target: Target) -> bool {
@@ -126,5 +131,11 @@ fn result(voice: &Voice, fix: &Fix) -> String {
         Promise::BusiestConsumer(busiest) | Promise::PlannedConsumer(_, busiest) => share("way.consumer", busiest),
         Promise::OneSlot => voice.message("way.slot"),
     };
-    promises(voice, fix).into_iter().map(|promise| phrase(promise).plain()).collect::<Vec<_>>().join(" · ")
+    let routes_lookups = voice.report.has_foreign_key_join()
+        && fix.target() == Target::Partitioner
+        && fix.kind() != FixKind::AsciiClient
+        && fix.remaining_failures().next().is_none();
+    let of_lookups = routes_lookups.then(|| voice.message("way.foreignLookups"));
+    let phrases = of_lookups.into_iter().chain(promises(voice, fix).into_iter().map(phrase));
+    phrases.map(|phrase| phrase.plain()).collect::<Vec<_>>().join(" · ")
 }

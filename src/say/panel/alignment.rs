@@ -62,6 +62,9 @@ fn headline(voice: &Voice) -> Sentence {
 
 /// The headline about topics A and B.
 fn about_pair(voice: &Voice) -> Sentence {
+    if let Some(sentence) = pair::foreign_lookups_miss(voice) {
+        return sentence;
+    }
     match answer(voice.report) {
         AlignmentAnswer::OneTopic => {
             // "Alignment compares two topics. Add a topic to check whether they are co-partitioned."

@@ -65,6 +65,9 @@ fn headline_sentence(voice: &Voice) -> Sentence {
 
 /// The headline about topics A and B.
 fn about_pair(voice: &Voice) -> Sentence {
+    if let Some(sentence) = pair::foreign_lookups_miss(voice) {
+        return sentence;
+    }
     let has_comparable_keys = voice.report.alignment.compared_keys() > 0;
     match answer(voice.report) {
         MappingAnswer::NoKeys | MappingAnswer::NotComputed => headline::nothing_to_compare(voice),

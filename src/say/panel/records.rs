@@ -212,6 +212,9 @@ fn mark(voice: &Voice, pick: &Pick) -> Option<Text> {
 
 /// The headline of a fix's preview: the miss rate, and the result of the current lookup after the fix.
 fn preview(preview: &Preview) -> Option<Sentence> {
+    if preview.after.has_foreign_key_join() {
+        return None;
+    }
     let misses = preview.measure(Unit::Share, miss_share);
     let message = if misses.after? > 0.0 { "preview.lookups" } else { "preview.lookups.none" };
     let lead = preview.detail(message, misses);

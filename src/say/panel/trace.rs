@@ -85,7 +85,13 @@ fn has_outlier(voice: &Voice) -> bool {
 fn about_pair(voice: &Voice) -> Sentence {
     let has_keys = matches!(answer(voice.report), TraceAnswer::Traced(_));
     match &voice.report.trace {
-        Some(trace) if has_keys => about_key(voice, trace),
+        Some(trace) if has_keys => {
+            let about_key = about_key(voice, trace);
+            match pair::foreign_lookups_miss(voice) {
+                Some(join) => Sentence::new(join.lead, Text::join([join.rest, about_key.lead])),
+                None => about_key,
+            }
+        }
         _ => headline::no_keys(voice),
     }
 }

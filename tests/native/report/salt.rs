@@ -55,7 +55,7 @@ fn under_a_join_a_note_replaces_the_salt() {
     for panel in ["load", "plan", "lag&rate=1000&capacity=400"] {
         let [joined, apart] = ["keyed", "none"]
             .map(|join| say(&format!("topics=2&b=12&rows=acme,9000;bolt,200;cask,300&panel={panel}&join={join}")));
-        let has_note = |said: &Said| said.verdict.advice.iter().any(|text| text.contains("A salt breaks this join."));
+        let has_note = |said: &Said| said.verdict.advice.iter().any(|text| text.contains("No salt is offered"));
         assert_eq!(
             [&joined, &apart].map(|said| (has_note(said), salt(said).is_empty())),
             [(true, true), (false, false)],

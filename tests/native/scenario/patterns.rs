@@ -77,6 +77,7 @@ fn what_is_invalid_is_named_and_skipped() {
         ("patterns=t-<5..1>", "not-a-range"),
         ("patterns=plain", "not-a-range"),
         ("patterns=t-<1..10000001>", "too-many-keys"),
+        ("patterns=<1..2><1..2><1..2><1..2><1..2><1..2><1..2><1..2><1..2>", "too-many-placeholders"),
         ("patterns=<1..999999999999><1..999999999999>", "too-many-keys"),
         ("shares=a", "not-a-share"),
         ("shares=a,101", "not-a-share"),

@@ -120,3 +120,90 @@ fn no_headline_keeps_a_placeholder() {
         }
     }
 }
+
+#[test]
+fn consumers_are_not_blue_while_the_busiest_exceeds_its_capacity() {
+    let (mut overloaded, mut blue) = (0, 0);
+    for (seed, members) in (0..4 * SEEDS.end).zip([1, 2, 3].into_iter().cycle()) {
+        let case = Case::new(seed).with(&[("join", "none"), ("change", ""), ("members", &members.to_string())]);
+        // The range assignor has no history, so a consumer that has left changes nothing else.
+        let case = case.with(&[("assignor", if seed % 2 == 0 { "range" } else { "roundrobin" })]);
+        let after_step = case.with(&[("members", &(members + 1).to_string()), ("steps", "leave:0")]);
+        let cluster = &case.cluster;
+        let mut loads = vec![0.0; members];
+        for (owner, load) in cluster.owners(cluster.topics())[0].iter().zip(cluster.loads("a", |_| true)) {
+            loads[*owner] += load;
+        }
+        let rate = busiest(&loads) * f64::from(cluster.number("rate"));
+        let is_overloaded = rate > f64::from(cluster.number("capacity")) * (1.0 + ROUNDING);
+        for shown in [&case, &after_step] {
+            let is_blue = claims(shown.scenario(Panel::Consumers)).is_blue;
+            assert!(!(is_blue && is_overloaded), "{}", shown.link());
+            (overloaded, blue) = (overloaded + usize::from(is_overloaded), blue + usize::from(is_blue));
+        }
+    }
+    assert!(overloaded > 0 && blue > 0);
+}
+
+#[test]
+fn the_tabs_agree_on_the_lookups_of_a_foreign_key_join() {
+    const SUCCESS: [&str; 3] = ["keys have matching partitions.", "finds its value", " 0% of all traffic misses"];
+    let (words, mut results) = (Words::of(Lang::En), [0, 0]);
+    for case in pairs() {
+        let case = case.with(&[("join", "foreign-key")]);
+        let (mut succeeds, mut misses) = (false, false);
+        for panel in [Panel::Mapping, Panel::Alignment, Panel::Trace, Panel::Consumers, Panel::Records] {
+            let Claims { report, is_blue, .. } = claims(case.scenario(panel));
+            let voice = Voice::new(&report, &words).conditional();
+            let (lead, all) = (voice.sentence().lead.plain(), voice.markdown("", None));
+            let has_rate = all.contains("of all traffic misses");
+            succeeds |= (is_blue && panel != Panel::Consumers)
+                || (lead.starts_with("All ") && lead.ends_with(SUCCESS[0]))
+                || SUCCESS[1..].iter().any(|phrase| all.contains(phrase));
+            misses |= all.contains("lookups go to the wrong partition") || (has_rate && !all.contains(SUCCESS[2]));
+        }
+        assert!(!(succeeds && misses), "{}", case.link());
+        assert!(!misses || breaks(&case.cluster, "foreign-key"), "{}", case.link());
+        results[usize::from(misses)] += 1;
+    }
+    assert!(!results.contains(&0));
+}
+
+/// The number after a phrase.
+fn number_after(text: &str, phrase: &str) -> Option<u32> {
+    text.split_once(phrase)?.1.split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok()
+}
+
+#[test]
+fn a_count_that_alone_explains_the_records_exceeds_their_partitions() {
+    let (words, mut named) = (Words::of(Lang::En), 0);
+    // The counts that the records were written with, and the number of keys of each.
+    let histories: [&[(u32, u32)]; 6] =
+        [&[(16, 100)], &[(16, 40)], &[(8, 60)], &[(8, 60), (10, 4)], &[(5, 80), (10, 3)], &[(6, 60), (10, 60)]];
+    for (seed, history) in (0..4).flat_map(|seed| histories.map(|history| (seed, history))) {
+        let mut records = Vec::new();
+        for (count, keys) in history {
+            for key in (0..*keys).map(|index| format!("k{seed}-{count}-{index}")) {
+                let (scenario, _) = link::read(&format!("v1:topics=1&a={count}&rows={key}"), None);
+                // The topic has ten partitions, and refuses the others.
+                records.extend(report(&scenario, Vec::new()).keys.rows[0].a.filter(|at| *at < 10).map(|at| (key, at)));
+            }
+        }
+        let seen: Vec<_> = records.iter().map(|(key, partition)| format!("{key}+{partition}")).collect();
+        let link = format!("v1:origin=own&topics=1&a=10&panel=producer&a.seen={}", seen.join(";"));
+        let Claims { report, .. } = claims(link::read(&link, None).0);
+        let text = Voice::new(&report, &words).conditional().markdown("", None);
+        let highest = records.iter().map(|(_, partition)| *partition).max().unwrap();
+        for phrase in ["The records of my-topic fit a partition count of ", "The records suggest my-topic has "] {
+            let Some(count) = number_after(&text, phrase) else { continue };
+            assert!(count > highest, "{count} for partition {highest}: {history:?}");
+            named += 1;
+        }
+        // In a mix, each producer has records of its own below its count.
+        for producer in report.evidence.a.iter().flat_map(|found| &found.candidates).filter(|one| one.certain) {
+            let below = records.iter().filter(|(_, partition)| *partition < producer.partitions).count();
+            assert!(producer.explained as usize <= below, "{producer:?}: {history:?}");
+        }
+    }
+    assert!(named > 0);
+}

@@ -80,6 +80,13 @@ fn check(case: &Case) -> Vec<Outcome> {
         Outcome::Problem(finding.with_kind(FindingKind::UnevenMasters).steps(steps), Confidence::Likely)
     } else if is_uneven && is_settled {
         let finding = finding.with_kind(FindingKind::UnevenSlots).remark_if(has_unequal_limits, Remark::UnequalLimits);
+        let finding = match small_outlier(&slots).map(|index| &masters[index]) {
+            Some(small) => {
+                let finding = finding.worded(Wording::FewSlots).text("small", &small.address);
+                finding.count("few", by_slots.min).count("slots", by_slots.total)
+            }
+            None => finding,
+        };
         Outcome::Problem(finding.step(Step::Rebalance), Confidence::Certain)
     } else if !is_settled || by_keys.total == 0 || masters.len() == 1 || of_keys != Balance::Even {
         Outcome::Undecided(for_nodes(finding.with_kind(FindingKind::Layout), Wording::ListedNodes), Step::ClusterInfo)
@@ -114,6 +121,14 @@ fn check(case: &Case) -> Vec<Outcome> {
     }
     view.values(Unit::Slots, Style::Bars, &slots);
     outcomes.into_iter().map(|outcome| outcome.map(|finding| finding.view(view.clone()))).collect()
+}
+
+/// The master with the fewest slots, if the others are even and have twice as many.
+fn small_outlier(slots: &[Option<u64>]) -> Option<usize> {
+    let Stats { count, total, min, max, .. } = Stats::of(slots);
+    let mean_of_others = (total - min) as f64 / count.saturating_sub(1).max(1) as f64;
+    let is_outlier = count > 2 && (max as f64) < UNEVEN * mean_of_others && (2 * min) as f64 <= mean_of_others;
+    slots.iter().position(|slots| *slots == Some(min)).filter(|_| is_outlier)
 }
 
 /// Whether no master has much more than the share that its memory limit gives it.

@@ -101,14 +101,18 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
     // As sure as the skew itself, which end offsets may have from the past.
     let is_current = topic.metric() == Metric::Recent || !topic.is_lifetime || stats.max == stats.total;
     let confidence = if is_current { Confidence::Certain } else { Confidence::Likely };
+    // Records without a key cannot show whether the producer has set their partition.
+    let without_key = |kind, step| {
+        let may_be_set = stats.max == stats.total && sample.client.is_none();
+        let finding = finding.with_kind(kind).remark_if(may_be_set, Remark::MaybeSetPartition).step(step);
+        Outcome::Problem(finding, if may_be_set { Confidence::Likely } else { confidence })
+    };
     match &sample.key {
         _ if is_compacted && (!is_cause || sample.key_records == 1) => Outcome::Problem(
             finding.with_kind(FindingKind::CompactedSample).step(Step::SampleLive(stats.top as u32)),
             Confidence::Likely,
         ),
-        Some(_) if sample.is_key_empty && is_cause => {
-            Outcome::Problem(finding.with_kind(FindingKind::EmptyKeys).step(Step::SendNull), confidence)
-        }
+        Some(_) if sample.is_key_empty && is_cause => without_key(FindingKind::EmptyKeys, Step::SendNull),
         Some(_) if has_few_keys(topic, sample) => Outcome::Problem(
             finding.with_kind(FindingKind::FewKeys).count("n", sample.all_keys).step(Step::MoreKeys),
             Confidence::Likely,
@@ -121,7 +125,7 @@ fn explain(topic: &ObservedTopic, sample: &Sample) -> Outcome {
             let steps = [Step::Rekey, Step::Salt].into_iter().chain(sample.client.is_none().then_some(Step::SampleAll));
             Outcome::Problem(finding.steps(steps), confidence)
         }
-        None if is_cause => Outcome::Problem(finding.with_kind(FindingKind::NullKeys).step(Step::SetKey), confidence),
+        None if is_cause => without_key(FindingKind::NullKeys, Step::SetKey),
         _ => Outcome::Problem(
             finding.remark_if(is_pinned(topic, sample), Remark::MaybeCustomPartitioner).step(Step::SampleAll),
             Confidence::Possible,

@@ -45,6 +45,7 @@ const fn names(wording: Wording) -> [&'static str; 2] {
         Wording::UnreadConfig => ["unread-config"; 2],
         Wording::NoRecords => ["no-records"; 2],
         Wording::HotOrOldestPartition => ["hot-or-first"; 2],
+        Wording::FewSlots => ["few-slots"; 2],
         Wording::Unlisted => ["unlisted"; 2],
         Wording::NotHeld => ["unassigned", "not-held"],
         Wording::CrossSlotElsewhere => ["crossslot-elsewhere"; 2],

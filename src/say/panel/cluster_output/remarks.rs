@@ -30,6 +30,7 @@ pub(super) const fn message(remark: Remark) -> &'static str {
         Remark::SampledEmptyKey => "observed.remark.sampled-empty-key",
         Remark::MatchingClient => "observed.remark.client",
         Remark::NoMatchingClient => "observed.remark.no-client",
+        Remark::MaybeSetPartition => "observed.remark.maybe-set",
         Remark::MaybeCustomPartitioner => "observed.remark.maybe-custom",
         Remark::KeyFormat => "observed.remark.format",
         Remark::TotalLag => "observed.remark.total-lag",

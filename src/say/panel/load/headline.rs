@@ -107,7 +107,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         LoadAnswer::OnePartitionSample => voice.message("say.load.one-partition-sample.caveat"),
         LoadAnswer::Measured(_) => Text::join([time_keys(voice), finer_key(voice), remarks_on_spread_topics(voice)]),
     };
-    headline::with_exclusions(voice, limit)
+    let guess = voice.report.load.has_no_id_column.then(|| voice.message("candidates.noId"));
+    headline::with_exclusions(voice, Text::join(guess.into_iter().chain([limit])))
 }
 
 /// The warning about keys that are times, if a problem takes the place of that reservation.
@@ -249,12 +250,15 @@ fn cause(voice: &Voice, Topic { settings, load, .. }: Topic, skew: Skew) -> Text
     if let Some(hot) = hot_key {
         let (others, ratio) =
             (load.hot_keys.len() as u32 - 1, voice.words.ratio(Some(hot.partition_share / load.fair_share)));
-        let values = values![partition = hot.partition.to_string(), ratio = ratio, n = others];
-        return voice.plural_message(
-            if others > 0 { "say.load.hot-keys" } else { "say.load.hot-key" },
-            &values,
-            others,
-        );
+        let values = values![partition = hot.partition.to_string(), ratio = &*ratio, n = others];
+        let id = if others > 0 { "say.load.hot-keys" } else { "say.load.hot-key" };
+        let cause = voice.plural_message(id, &values, others);
+        // With candidates, the lead is about the busiest partition, and names no key.
+        if voice.report.load.candidates.is_empty() || Some(hot.partition) == load.busiest {
+            return cause;
+        }
+        let values = values![key = key_names::beside(voice, &hot.key, &load.hot_key_names()), ratio = ratio];
+        return voice.message_with("say.load.hot-key.elsewhere", &values);
     }
     let ratio = voice.words.ratio(load.max_over_mean);
     if let (Skew::HotPartition, Some(text)) = (skew, uneven_key_groups(voice, settings, &ratio)) {

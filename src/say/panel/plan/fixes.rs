@@ -62,7 +62,17 @@ pub(super) fn option_text(messages: &PlanMessages, option: &PlanOption) -> Optio
         consumers = consumers_phrase(messages.voice, option.consumers),
     ];
     let say = |id| messages.say_with(id, &values);
-    OptionText { title: say(title), instructions: say(instructions), risk: say(risk) }
+    let larger = voice.report.group_with_headroom.as_ref().filter(|_| option.kind() == OptionKind::MoreConsumers);
+    let headroom = larger.map(|larger| {
+        let values = values![
+            share = voice.percent(option.share / messages.plan.limit),
+            consumers = consumers_phrase(voice, larger.consumers),
+            partitions = partitions_phrase(voice, larger.count),
+        ];
+        voice.message_with("plan.how.headroom", &values)
+    });
+    let instructions = Text::join([say(instructions)].into_iter().chain(headroom));
+    OptionText { title: say(title), instructions, risk: say(risk) }
 }
 
 /// The fix that applies an option. It has a sentence of instructions in place of a command.

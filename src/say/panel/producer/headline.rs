@@ -17,7 +17,7 @@ use crate::{
         evidence::{Candidate, Found, Telling},
         panel::producer::{ProducerAnswer, Producers, answer, matching_share, producers},
     },
-    say::{Sentence, Text, Voice, empty_key, facts, inspection, names, time, voice::Topic},
+    say::{Sentence, Text, Voice, assumed, empty_key, facts, inspection, names, time, voice::Topic},
     scenario::{Setting, TopicId},
 };
 
@@ -106,13 +106,20 @@ fn about_topic(voice: &Voice, SampledTopic { topic, identification }: SampledTop
         Producers::NoKeys => no_keys(voice, &name, identification),
         Producers::TooFewKeys => with_refuted_setting(voice, topic, too_few_keys(voice, &name, identification)),
         Producers::NoPartitionerFits => no_partitioner_fits(voice, &name, identification),
+        Producers::One(producer) if voice.report.count_above_stated(topic.id).is_some() => {
+            let values = values![topic = &*name, n = producer.partitions, count = topic.settings.partitions];
+            let client = one_producer(voice, &name, producer, identification.records_with_key());
+            Sentence::new(
+                voice.message_with("fact.earlier", &values),
+                Text::join([voice.message("fact.larger.why"), client]),
+            )
+        }
         Producers::One(producer) => Sentence::new(
             one_producer(voice, &name, producer, identification.records_with_key()),
             voice.count_if_any("producer.misfits", identification.unexplained),
         ),
-        // The lead names only two producers, and the shares list them all.
         Producers::Several(first, second) => Sentence::new(
-            two_producers(voice, &name, [first, second], identification),
+            several_producers(voice, &name, identification),
             Text::join([same_hash(voice, [first, second]), producer_shares(voice, topic, identification)]),
         ),
     }
@@ -223,16 +230,44 @@ fn describe_deciding_key(voice: &Voice, key: &Telling) -> Text {
     voice.message_with(if is_in_topic { "producer.lookUp" } else { "producer.write" }, &values)
 }
 
-/// Two producers of one topic: one client before and after a resize, one client after another, or two at once.
-fn two_producers(voice: &Voice, topic: &str, [first, second]: [&Candidate; 2], identification: &Found) -> Text {
-    let differ_only_in_partition_count = first.client == second.client && first.format == second.format;
-    if differ_only_in_partition_count {
-        // Kafka can only add partitions, so the smaller count is the older one.
-        let old_count = first.partitions.min(second.partitions);
-        let new_count = first.partitions.max(second.partitions);
-        let id = if identification.has_stale_producer() { "producer.stale" } else { "producer.raised" };
-        return voice.message_with(id, &values![topic = topic, n = old_count, m = new_count]);
+/// Names each partitioner once. If there is only one, its producers differ in their partition counts.
+fn several_producers(voice: &Voice, topic: &str, identification: &Found) -> Text {
+    let all: Vec<_> = identification.identified_producers().collect();
+    let is_first_of_kind = |index: &usize| {
+        all[..*index].iter().all(|other| (&other.client, other.format) != (&all[*index].client, all[*index].format))
+    };
+    let kinds: Vec<_> = (0..all.len()).filter(is_first_of_kind).map(|index| all[index]).collect();
+    match kinds[..] {
+        [first, second] => two_producers(voice, topic, [first, second]),
+        [_, _, _, ..] => {
+            let list =
+                assumed::list(voice, kinds.iter().map(|producer| partitioner(voice, producer, &kinds)).collect());
+            voice.message_with("producer.three", &values![topic = topic, list = list])
+        }
+        _ => {
+            // Kafka can only add partitions, so the smallest count is the oldest.
+            let counts = || all.iter().map(|producer| producer.partitions);
+            let values = values![topic = topic, n = counts().min().unwrap_or(0), m = counts().max().unwrap_or(0)];
+            voice.message_with(
+                if identification.has_stale_producer() { "producer.stale" } else { "producer.raised" },
+                &values,
+            )
+        }
     }
+}
+
+/// Records show a hash, which many clients have. Producers with the same client differ in their key format.
+fn partitioner(voice: &Voice, producer: &Candidate, named: &[&Candidate]) -> String {
+    let client = client_name(voice, producer);
+    if named.iter().filter(|other| other.client == producer.client).count() > 1 {
+        return format!("{client} ({})", names::format_name(producer.format, &voice.words));
+    }
+    let hash = names::hash(&producer.client, &voice.words);
+    voice.message_with("producer.asIn", &values![hash = hash, client = client]).plain()
+}
+
+/// Two producers of one topic: one after another, or both at once.
+fn two_producers(voice: &Voice, topic: &str, [first, second]: [&Candidate; 2]) -> Text {
     // `from` is set on a producer that replaced the other: it is the position of its first record.
     let (earlier, later) = if first.from.is_some() { (second, first) } else { (first, second) };
     let switchover = later.from.as_ref();
@@ -247,16 +282,7 @@ fn two_producers(voice: &Voice, topic: &str, [first, second]: [&Candidate; 2], i
         "producer.both"
     };
     let time = switchover_time.unwrap_or_default();
-    let [a, b] = [earlier, later].map(|producer| {
-        let client = client_name(voice, producer);
-        if first.client == second.client {
-            format!("{client} ({})", names::format_name(producer.format, &voice.words))
-        } else {
-            // Records show a hash, which many clients have.
-            let hash = names::hash(&producer.client, &voice.words);
-            voice.message_with("producer.asIn", &values![hash = hash, client = client]).plain()
-        }
-    });
+    let [a, b] = [earlier, later].map(|producer| partitioner(voice, producer, &[first, second]));
     voice.message_with(id, &values![topic = topic, a = a, b = b, time = time])
 }
 
@@ -281,7 +307,9 @@ fn differences_from_settings(voice: &Voice, Topic { id, settings, .. }: Topic, p
     let mut differences = Vec::new();
     // A partition count that the user has not set is only a placeholder.
     let has_partition_count = !voice.report.is_unset(Setting::Partitions(id));
-    if has_partition_count && producer.partitions != settings.partitions {
+    let least_count = voice.report.evidence_of(id).map_or(0, |found| found.coverage.least_count);
+    let is_news = producer.partitions >= least_count && voice.report.count_above_stated(id).is_none();
+    if has_partition_count && is_news && producer.partitions != settings.partitions {
         let values = values![topic = voice.topic_name(settings), n = producer.partitions, set = settings.partitions];
         // "The records suggest {topic} has {n} partitions, but it is set to {set} here."
         differences.push(voice.plural_message("producer.otherCount", &values, producer.partitions));

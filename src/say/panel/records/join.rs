@@ -12,7 +12,7 @@ use crate::{
         records::{EventKind, Lookup, MissCause, RecordsReport},
     },
     say::{Sentence, Text, Voice, fields, names, pair},
-    scenario::{Join, replay::Store},
+    scenario::replay::Store,
 };
 
 const START_STEP: u32 = 0;
@@ -64,6 +64,9 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport) -> Sentence {
 
 /// What the join returns for a missed lookup, the miss rate of all keys, and what the replay omits.
 pub(super) fn caveat(voice: &Voice, records: &RecordsReport) -> Text {
+    if voice.report.has_foreign_key_join() {
+        return Text::default();
+    }
     let lookup = records.lookups.get(records.followed(records.step));
     let miss = lookup.filter(|lookup| records.step > STORE_VALUES_STEP && lookup.cause.is_some());
     let output = miss.map(|lookup| {
@@ -198,7 +201,7 @@ fn group_size_button(voice: &Voice, size: u32) -> Text {
     fields::button("members", &size.to_string(), voice.count_if_any("plan.consumers", size).plain())
 }
 
-/// What the replay does not show: skipped (invalid) keys, other keys that could miss, values with a null key, and a foreign-key join.
+/// What the replay does not show: skipped (invalid) keys, other keys that could miss, and values with a null key.
 fn omissions(voice: &Voice) -> Text {
     let Report { settings, keys, consumers, .. } = voice.report;
     // "{n} keys were skipped: invalid for the key format."
@@ -219,10 +222,6 @@ fn omissions(voice: &Voice) -> Text {
         let values = values![share = voice.percent(null_share(&settings.a)), topic = voice.topic_name(&settings.a)];
         // "Another {share} of {topic} has no key and is never stored."
         caveats.push(voice.message_with("records.nullValues", &values));
-    }
-    if settings.join_kind() == Join::ForeignKey {
-        // "This replays a join by key, not the foreign-key join."
-        caveats.push(voice.message("records.foreignKey"));
     }
     Text::join(caveats)
 }

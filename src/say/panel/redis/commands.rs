@@ -67,7 +67,8 @@ pub(super) fn table(table: &TableBuilder) -> Table {
             reply_cell(table, row),
             details(voice, row).into(),
         ];
-        let is_sound = row.undeclared.is_none() && row.reply_reason() != Some(Reason::Scattered);
+        let is_sound =
+            row.undeclared.is_none() && !row.lacks_timeout() && row.reply_reason() != Some(Reason::Scattered);
         Row::new(cells)
             .highlight_if(row.is_accepted() && is_sound, Highlight::Accepted)
             .highlight_if(!row.is_accepted(), Highlight::Rejected)

@@ -117,13 +117,6 @@ fn all_accepted(voice: &Voice, rows: &[CommandRow]) -> Sentence {
     }
     let explanation = shared_tag_in_commands(voice, rows)
         .unwrap_or_else(|| if let [only] = rows { summarize_reply(voice, only) } else { Text::default() });
-    // A forgotten timeout turns the last key into one, and its value is not known.
-    let ends_in_timeout = |row: &CommandRow| {
-        let name = row.words.first().map_or("", |word| &word.before);
-        ["BLPOP", "BRPOP", "BZPOPMIN", "BZPOPMAX"].iter().any(|blocking| name.eq_ignore_ascii_case(blocking))
-    };
-    let timeout = rows.iter().any(ends_in_timeout).then(|| voice.message("say.redis.runs.timeout"));
-    let explanation = Text::join([explanation].into_iter().chain(timeout));
     // "All commands run."
     Sentence::new(voice.plural_message("say.redis.runs", &[], rows.len() as u32), explanation)
 }
