@@ -73,6 +73,13 @@ fn an_error_that_names_two_keys_has_both_for_any_command() {
 }
 
 #[test]
+fn the_keys_of_a_transaction_are_not_taken_for_those_of_one_command() {
+    let error = "CROSSSLOT Keys in request don't hash to the same slot \
+                 (context='within MULTI', command='mset', first-key='seats:free', violating-key='seats:held')";
+    assert!(answer("-", Some(error)).starts_with("CROSSSLOT: a transaction had keys in different slots."));
+}
+
+#[test]
 fn a_callback_is_no_argument() {
     for call in [
         "store.blpop('mail', 'sms', 0, done);",

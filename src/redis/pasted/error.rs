@@ -61,6 +61,10 @@ fn with_two_keys(text: &[u8]) -> Option<Vec<Vec<u8>>> {
         let rest = text.get(find(text, label)? + label.len()..)?;
         Some(rest.get(..find(rest, b"'")?)?.to_vec())
     };
+    // The first key may then be another command's.
+    if find(text, b"within MULTI").is_some() {
+        return None;
+    }
     let (name, first, second) = (value(b"command='")?, value(b"first-key='")?, value(b"violating-key='")?);
     let Found::Command(command) = command::find(core::slice::from_ref(&name)) else { return None };
     let (first, second, unknown) = (&first[..], &second[..], UNREADABLE);
