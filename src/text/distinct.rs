@@ -25,13 +25,17 @@ pub(crate) fn label<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, m
     (max_columns >= MIN_COLUMNS).then(|| Lookalikes::new(name, others).distinct(max_columns, MIN_KEPT))?
 }
 
-/// Like `label`, for a name that cannot be left out. With little room, it keeps fewer characters, or only its differing middle.
+/// Like `label`, for a name that cannot be left out. With little room, it keeps fewer characters, or only where it differs.
 pub(crate) fn shorten<'a>(name: &str, others: impl IntoIterator<Item = &'a str>, max_columns: usize) -> String {
     if columns(name) <= max_columns {
         return name.into();
     }
     let lookalikes = Lookalikes::new(name, others);
-    lookalikes.distinct(max_columns, 0).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
+    let fragments = || {
+        let others: Vec<_> = lookalikes.overlaps.iter().map(|other| other.name).collect();
+        Words::new(name, others.iter().copied())?.fragments(max_columns, &others)
+    };
+    lookalikes.distinct(max_columns, 0).or_else(fragments).unwrap_or_else(|| lookalikes.differing_middle(max_columns))
 }
 
 /// Whether a label could stand for a name, with any text in place of each `…`.
@@ -165,6 +169,22 @@ mod tests {
             |place, phase| alloc::format!("meter-reading/substation-hamburg-{place}/transformer-T14/phase-{phase}");
         let names = [name("nord", 'A'), name("nord", 'B'), name("sued", 'A'), name("sued", 'B')];
         assert_eq!(shorten(&names[2], names.iter().map(|name| &**name), 24), "…sued…T14/phase-A");
+    }
+
+    #[test]
+    fn a_name_that_differs_in_three_places_keeps_a_part_of_each() {
+        let name = |index: usize| {
+            let tenant = ["acme-industries", "globex-corporation"][index / 4];
+            let (id, kind) = (["8841207", "8841355"][index / 2 % 2], ["shopping-cart", "loyalty-points"][index % 2]);
+            alloc::format!("storefront:tenant:{tenant}:customer:{id}:{kind}")
+        };
+        let names: Vec<_> = (0..8).map(name).collect();
+        let names: Vec<_> = names.iter().map(String::as_str).collect();
+        assert_eq!(shorten(names[0], names.iter().copied(), 16), "…acme…1207…shop…");
+        for (name, max_columns) in names.iter().flat_map(|name| (13..70).map(move |width| (name, width))) {
+            let short = shorten(name, names.iter().copied(), max_columns);
+            assert!(names.iter().all(|other| could_be(&short, other) == (other == name)), "{short}");
+        }
     }
 
     #[test]

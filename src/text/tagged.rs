@@ -7,6 +7,9 @@ use super::{
     shorten::{columns, cut},
 };
 
+/// A tag of up to this width gives no room to the text beside it.
+const MIN_TAG_COLUMNS: usize = 4;
+
 /// The text before the braces, the tag, and the text after them.
 fn split(key: &str) -> Option<[&str; 3]> {
     let (before, rest) = key.split_once('{')?;
@@ -17,21 +20,38 @@ fn split(key: &str) -> Option<[&str; 3]> {
 
 /// A key in `max_columns`, as the text up to its tag, the tag, and the rest. `None` without a tag, or without room for the braces.
 ///
-/// The tag is shortened last. Before that, room goes to the side that tells the key from `others` with the same tag.
+/// The tag is shortened last, or where the key would else look like one of `others` with the same tag.
 fn parts(key: &str, others: &[&str], max_columns: usize) -> Option<[String; 3]> {
+    let plain = parts_with(key, others, max_columns, false)?;
+    let is_distinct = |parts: &[String; 3]| {
+        let label = parts.concat();
+        !others.iter().any(|other| *other != key && distinct::could_be(&label, other))
+    };
+    if is_distinct(&plain) || columns(&plain[1]) <= MIN_TAG_COLUMNS {
+        return Some(plain);
+    }
+    Some(parts_with(key, others, max_columns, true).filter(is_distinct).unwrap_or(plain))
+}
+
+/// Room goes to the side that tells the key from `others` with the same tag.
+/// With `favours_sides`, the sides get two thirds of the room, and a part may have several ellipses.
+fn parts_with(key: &str, others: &[&str], max_columns: usize, favours_sides: bool) -> Option<[String; 3]> {
     let own @ [before, tag, after] = split(key)?;
     let others: Vec<_> = others.iter().filter_map(|other| split(other)).collect();
     let [min_before, min_after] = [before, after].map(|side| columns(side).min(1));
     let available = max_columns.checked_sub("{}".len()).filter(|available| *available > min_before + min_after)?;
     let fit = |part: usize, room: usize| {
         let label = distinct::shorten(own[part], others.iter().map(|other| other[part]), room);
-        cut(if label.matches('…').count() > 1 { own[part] } else { &label }, room)
+        cut(if label.matches('…').count() > 1 && !favours_sides { own[part] } else { &label }, room)
     };
     let min_sides = min_before + min_after;
     // A tag that is cut anyway leaves room for the sides, which tell its keys apart.
-    let sides =
-        if columns(tag) + min_sides > available { (columns(before) + columns(after)).min(available / 2) } else { 0 };
-    let short_tag = fit(1, available - sides.max(min_sides));
+    let sides = match (favours_sides, columns(tag) + min_sides > available) {
+        (true, _) => available * 2 / 3,
+        (false, true) => available / 2,
+        (false, false) => 0,
+    };
+    let short_tag = fit(1, available - sides.min(columns(before) + columns(after)).max(min_sides));
     let spare = available - columns(&short_tag);
     let differs = |part: usize| others.iter().any(|other| other[1] == tag && other[part] != own[part]);
     let wanted_after = match (differs(0), differs(2)) {
@@ -92,5 +112,22 @@ mod tests {
         assert_eq!(parts(keys[0], &keys[..2], 11).unwrap().concat(), "…{u17}:cart");
         assert_eq!(parts("cart:{550e8400-e29b-41d4-a716-446655440000}", &[], 14).unwrap()[0], "cart:{");
         assert_eq!(parts(r"cart:\u{202e}:17", &[], 11), None);
+    }
+
+    #[test]
+    fn keys_that_differ_twice_after_one_tag_have_different_labels() {
+        let key = |index: usize| {
+            let tenant = ["acme-industries", "globex-corporation"][index / 4];
+            let (id, kind) = (["8841207", "8841355"][index / 2 % 2], ["shopping-cart", "loyalty-points"][index % 2]);
+            alloc::format!("storefront:tenant:{{{tenant}}}:customer:{id}:{kind}")
+        };
+        let keys: [_; 8] = core::array::from_fn(key);
+        let keys = keys.each_ref().map(|key| key.as_str());
+        assert_eq!(parts(keys[0], &keys, 22).unwrap().concat(), "…{acme-i…}…1207:shopp…");
+        for (key, width) in keys.iter().flat_map(|key| (18..70).map(move |width| (key, width))) {
+            let label = parts(key, &keys, width).unwrap().concat();
+            assert!(columns(&label) <= width, "{label} in {width}");
+            assert!(keys.iter().all(|other| super::distinct::could_be(&label, other) == (other == key)), "{label}");
+        }
     }
 }

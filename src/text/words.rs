@@ -3,7 +3,10 @@
 use alloc::{format, string::String, vec, vec::Vec};
 use core::ops::Range;
 
-use super::shorten::{columns, head_end};
+use super::{
+    distinct::could_be,
+    shorten::{columns, head_end, tail_start},
+};
 use crate::order::OrderBy;
 
 /// Words are counted in this many names, since the list behind a chart can be long.
@@ -62,8 +65,43 @@ impl<'a> Words<'a> {
         let range = self.ranges[self.by_rarity[0]].clone();
         let (before, word) = (if range.start > 0 { "…" } else { "" }, &self.name[range]);
         let end = head_end(word, max_columns.checked_sub(columns(before) + 1)?);
-        let is_number = word.ends_with(|character: char| character.is_ascii_digit());
-        (0 < end && end < word.len() && !is_number).then(|| format!("{before}{}…", &word[..end]))
+        (0 < end && end < word.len() && !is_number(word)).then(|| format!("{before}{}…", &word[..end]))
+    }
+
+    /// A part of each word that is needed to differ from `others`, as in `…acme…1207…shop…`.
+    /// This is for names that differ in more places than a [label](Self::label) can show.
+    pub fn fragments(&self, max_columns: usize, others: &[&str]) -> Option<String> {
+        let mut lookalikes = others.to_vec();
+        let mut needed = Vec::new();
+        for &index in &self.by_rarity {
+            let (word, before) = (&self.name[self.ranges[index].clone()], lookalikes.len());
+            lookalikes.retain(|other| word_ranges(other).any(|range| other[range] == *word));
+            needed.extend((lookalikes.len() < before).then_some(index));
+        }
+        needed.sort_unstable();
+        let with_width = |width| {
+            let (mut label, mut end) = (String::new(), 0);
+            for &index in &needed {
+                let part = self.part_of(index, width);
+                label += if part.start > end { "…" } else { "" };
+                label += &self.name[part.clone()];
+                end = part.end;
+            }
+            label + if end < self.name.len() { "…" } else { "" }
+        };
+        let is_distinct = |label: &String| !others.iter().any(|other| could_be(label, other));
+        (1..max_columns).rev().map(with_width).find(|label| columns(label) <= max_columns).filter(is_distinct)
+    }
+
+    /// The beginning of a word in `max_columns`, or the end of a number.
+    fn part_of(&self, index: usize, max_columns: usize) -> Range<usize> {
+        let Range { start, end } = self.ranges[index];
+        let word = &self.name[start..end];
+        if is_number(word) {
+            start + tail_start(word, max_columns)..end
+        } else {
+            start..start + head_end(word, max_columns)
+        }
     }
 
     /// The words beside the kept ones, rarest first. Those on the right win a tie, so that similar labels start alike.
@@ -91,6 +129,10 @@ impl<'a> Words<'a> {
         }
         label
     }
+}
+
+fn is_number(word: &str) -> bool {
+    word.ends_with(|character: char| character.is_ascii_digit())
 }
 
 fn word_ranges(name: &str) -> impl Iterator<Item = Range<usize>> {
