@@ -232,6 +232,13 @@ fn the_name_of_a_key_that_misses_avoids_the_line_of_one_that_matches() {
 }
 
 #[test]
+fn a_full_row_with_a_level_line_names_the_key_that_matches() {
+    let rows = "bakery-oslo,120;bakery-bergen,80;café-tromsø,30;deli-17,55;kiosk-4,20;market-hall,70";
+    let marks = Case::new(&format!("a=6&b=8&rows={rows}"), None).plain(Drawing::Full(Chart::Mapping), [340.0, 290.0]);
+    assert!(texts(&marks).contains(&"+2") && texts(&marks).contains(&"café-tromsø"), "{:?}", texts(&marks));
+}
+
+#[test]
 fn the_newest_typed_key_is_named_at_both_rails() {
     for seed in 0..288 {
         let origin = if seed < 144 { "" } else { "origin=own&" };
