@@ -15,8 +15,10 @@ const test = base.extend({
       const page = await browser.newPage();
       const [playground, mapping, , , snippet] = await copyFigures(page, process.env.COPARTITION_URL);
       const [redis] = await copyFigures(page, `${process.env.COPARTITION_URL}index.html`, { link: 'v1:panel=redis' });
+      const link = 'v1:topics=1&a=6&rows=bakery-oslo,120;bakery-bergen,80;deli-17,55;market-hall,70&panel=load';
+      const [, , load] = await copyFigures(page, process.env.COPARTITION_URL, { link });
       await page.close();
-      await use({ playground, mapping, snippet, redis });
+      await use({ playground, mapping, snippet, redis, load });
     },
     { scope: 'worker' },
   ],
@@ -79,6 +81,30 @@ test('a stepper and a tab show each press at once, and the chart is dimmed until
   release();
   await expect(page.locator('[data-field="b"]')).toHaveValue('6');
   await expect.poll(() => page.evaluate(() => window.firstPainted)).toContain('All 10 keys');
+});
+
+test('early typing reaches no shortcut of the page, and a refused line returns to the field', async ({
+  page,
+  codes,
+}) => {
+  const release = await hold(page, '**/*.wasm');
+  await post(page, codes.playground);
+  await page.evaluate(() => addEventListener('keydown', ({ key }) => (window.seen = `${window.seen ?? ''}${key}`)));
+  await key(page).click();
+  await page.keyboard.type('{"id":7}\nkiosk-4\n');
+  await page.keyboard.press('Escape');
+  expect(await page.evaluate(() => window.seen)).toBe('Escape');
+  release();
+  await expect(page.locator('[data-field="add"]')).toHaveValue('{"id":7}');
+  await page.getByRole('button', { name: 'Use the whole line as the key' }).click();
+  await expect(page.locator('.keylist .name .key')).toContainText(['{"id":7}', 'kiosk-4']);
+});
+
+test('a static legend tells a hot key from the keys beside it', async ({ page, codes }) => {
+  await post(page, codes.load);
+  const opacity = (swatch) =>
+    page.locator(`[data-swatch="${swatch}"]:visible`).evaluate((entry) => getComputedStyle(entry, '::before').opacity);
+  expect([await opacity('hot'), await opacity('other')]).toEqual(['1', '0.35']);
 });
 
 for (const presses of [1, 2])

@@ -1,5 +1,6 @@
 // A key field that works before the engine has arrived. What is entered waits for the live view.
 
+import { isOurs } from '../figure/keyboard.js';
 import { isImport } from '../keys/typed.js';
 import { el, exactField, isComposing, onPaste, setAttribute, setText } from '../ui/dom.js';
 
@@ -27,6 +28,8 @@ export class EarlyField {
     for (const type of ['compositionstart', 'compositionend', 'blur'])
       input.addEventListener(type, () => (this.isComposing = type === 'compositionstart'));
     input.addEventListener('keydown', (event) => {
+      // The host page may have shortcuts of its own, and cannot see what is being typed here.
+      if (isOurs(event)) event.stopPropagation();
       if (event.key !== 'Enter' || isComposing(event) || !hasList() || input.value === '') return;
       this.add({ line: input.value });
       input.value = '';

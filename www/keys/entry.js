@@ -197,7 +197,7 @@ export class Entry {
     }
     if (['join', 'add', 'replace', 'replace-example'].includes(effect)) this.#added = input.key ?? '';
     else if (isInInput) this.#correction.entered = 0;
-    if (effect === 'look-up' && this.input.value === '') {
+    if (['look-up', 'refuse'].includes(effect) && this.input.value === '') {
       this.input.value = line;
       this.#draft();
     }
