@@ -23,8 +23,9 @@ function localAdvice(root, [first, ...others]) {
     others.length > 0 && `If phones cannot reach it, try --host with: ${named.join(', ')}`,
     /wsl2/i.test(release()) &&
       'Under WSL 2, phones need networkingMode=mirrored in .wslconfig, and the port open in the Hyper-V firewall.',
-    isLocal(root) && 'Only this computer can open these addresses. Omit --host for a room.',
-    'Anyone on the network who can reach this server can join the room and read the lesson.',
+    isLocal(root)
+      ? 'Only this computer can open these addresses. Omit --host for a room.'
+      : 'Anyone on the network who can reach this server can join the room and read the lesson.',
   ].filter(Boolean);
 }
 

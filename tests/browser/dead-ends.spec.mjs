@@ -72,5 +72,5 @@ test('a puzzle shows its hint beside a rejected attempt', async ({ page }) => {
   await page.goto('/#v1:lesson=puzzles&lesson.step=3');
   await page.getByLabel('command', { exact: true }).fill('MSET {order}:jakarta 1 {payment}:jakarta 2');
   await page.getByRole('button', { name: 'Hint' }).click();
-  await expect(page.locator('.solution')).toContainText(/A tag without the city.*Put braces around/);
+  await expect(page.locator('.solution')).toContainText(/The tag must be the city.*Put braces around/);
 });

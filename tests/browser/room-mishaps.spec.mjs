@@ -71,8 +71,12 @@ test('equal names are one key, a click hides a name, and a closed vote says so',
 
   await slide.keyboard.press('PageUp');
   await expect(count(slide)).toHaveText('The vote is closed. Shift+R asks again.');
+  const late = await room.device('/join');
+  await expect(late.locator('.outcome')).toHaveText('Make a guess to see the result.');
+  await late.locator('[data-guess="1"]').click();
+  await expect(late.locator('.outcome h2:not(.held)')).toBeVisible();
   await slide.keyboard.press('Shift+R');
-  await expect(count(slide)).toHaveText('0 of 3 have voted');
+  await expect(count(slide)).toHaveText('0 of 4 have voted');
 });
 
 test('text that is typed into a puzzle is no shortcut', async ({ room }) => {

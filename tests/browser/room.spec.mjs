@@ -91,7 +91,7 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   await awake[0].keyboard.press('PageDown');
   await press(awake[0], 'Back to the presenter');
   await awake[0].locator('[data-guess="3"]').click();
-  await expect(awake[0].locator('.held')).toBeVisible();
+  await expect(awake[0].locator('.outcome h2')).toContainText('match');
   await expect(count(slide)).toHaveText('2 of 6 have voted');
   await next(slide, 5);
   await shows([slide, late], 'With 8 vs 8 partitions, 6 of 6 match.');

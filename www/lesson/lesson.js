@@ -429,7 +429,7 @@ export class Lesson {
 
   /** @param {number} at from 1 */
   guess(at) {
-    if (this.step && this.#takesGuess && this.#shown?.choices[at - 1] && !this.roomPart?.takesGuess?.(at)) this.go({ ...guessed(this.step, at), page: this.#place.inRoom ? 'held' : '' });
+    if (this.step && this.#takesGuess && this.#shown?.choices[at - 1] && !this.roomPart?.takesGuess?.(at)) this.go({ ...guessed(this.step, at), page: this.#place.inRoom && !this.roomPart?.isLive ? 'held' : '' });
   }
 
   /** Whether the screen is blank, so that the room looks at who speaks. */
