@@ -130,3 +130,11 @@ test('long keys get a line of their own in every tab, also while a filter finds 
   expect(await heights()).toEqual([42]);
   await axe(page);
 });
+
+test('a salted key is found under its first bucket', async ({ page }) => {
+  await open(page, 'v1:origin=own&topics=1&rows=org,90;org-a;b;c&a.salt=4&a.salted=hot&panel=load', false);
+  await page.locator('[data-field="add"]').fill('org');
+  await expect(page.getByText('Enter pins this key')).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.url()).toContain('pin=org-0');
+});

@@ -254,7 +254,13 @@ fn search(placements: &Placements, text: &str) -> Resumable<Rc<Found>> {
         let matches = rows.search(&text, if scenario.data.counted().is_some() { COUNTED_KEY_COLUMN } else { 0 });
         let mut ids = ranked(rows, None, |row| matches[row] != Match::None);
         let whole = ids.iter().position(|id| matches[*id as usize] == Match::Whole);
-        let known = whole.map(|position| ids.remove(position));
+        // A salt lists a key under the names of its buckets.
+        let first_bucket = || {
+            let is_salted = scenario.a.keyed.salt > 1 && scenario.data.search(&text, 0).contains(&Match::Whole);
+            let name = is_salted.then(|| [&text[..], b"-0"].concat())?;
+            ids.iter().position(|id| rows.cell(*id as usize, 0) == Some(&name))
+        };
+        let known = whole.or_else(first_bucket).map(|position| ids.remove(position));
         ids.splice(..0, known);
         Ok(Found { ids: ids.into(), known })
     })
