@@ -58,3 +58,15 @@ test('the keys of a large list are counted too', async ({ page }) => {
   await settled(page);
   await expect(lastChange(page)).toHaveText(/^With 2 instead of 1 partitions, 12\d,\d{3} of 250,000 keys move$/);
 });
+
+test('on a phone, the small print keeps its own line beside what the last change moved', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(
+    page,
+    'v1:origin=own&rows=&patterns=k<1..50001>&a=48&b=48&panel=alignment&assumed=a.client,b.client',
+    false,
+  );
+  await page.locator('[data-field="b"]').fill('64');
+  await expect(lastChange(page)).toContainText('With 64 instead of 48 partitions');
+  expect((await page.locator('.under-chart > .assumed').boundingBox()).width).toBeGreaterThan(200);
+});
