@@ -57,8 +57,9 @@ fn reason(voice: &Voice) -> Option<Text> {
 pub(super) fn deciding_value(voice: &Voice) -> Option<Text> {
     let open = voice.report.open_values();
     let pending = if open.is_empty() { &voice.report.pending } else { &open };
+    let compares_partitions = voice.report.verdict.kind() != VerdictKind::NotNeeded;
     let rank = |setting: &Setting| match setting {
-        Setting::Partitions(_) => Some((0, "decides.count")),
+        Setting::Partitions(_) if compares_partitions => Some((0, "decides.count")),
         Setting::Schema(_) => Some((1, "decides.schema")),
         Setting::Format(_) => Some((2, "decides.format")),
         Setting::Client(_) => Some((3, "decides.client")),
@@ -68,7 +69,7 @@ pub(super) fn deciding_value(voice: &Voice) -> Option<Text> {
     let (deciding, (_, message)) = ranked.min_by_key(|(_, rank)| *rank)?;
     let is_alike = |setting: &&Setting| discriminant(*setting) == discriminant(deciding);
     let topics: Vec<_> = pending.iter().filter(is_alike).filter_map(|setting| setting.topic()).collect();
-    with_other_client(voice).filter(|_| matches!(deciding, Setting::Client(_))).or_else(|| {
+    with_other_client(voice).filter(|_| compares_partitions && matches!(deciding, Setting::Client(_))).or_else(|| {
         let values = values![topics = assumed::topic_names(voice, &topics)];
         Some(voice.plural_message(message, &values, topics.len() as u32))
     })

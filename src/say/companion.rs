@@ -90,7 +90,7 @@ fn caption(voice: &Voice, panel: Panel) -> Text {
     let is_refuted = panel::answering(report, panel) != panel;
     let voice = &if is_assumed || is_refuted { voice.with_variant("@if") } else { voice.clone() };
     if report.has_no_records() {
-        voice.message("companion.noKeys")
+        voice.message(if panel == Panel::Mapping { "companion.possible" } else { "companion.noKeys" })
     } else if panel == Panel::Load {
         load(voice)
     } else {

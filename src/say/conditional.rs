@@ -13,6 +13,7 @@ use crate::{
     report::{
         Answer,
         dependency::{Dependency, Need, counts_differ},
+        kind::VerdictKind,
         panel,
     },
     scenario::{Panel, Setting, TopicId},
@@ -45,9 +46,12 @@ pub(super) fn conditions(voice: &Voice) -> Vec<Dependency> {
     if !has_result(voice) || is_what_if(voice) {
         return Vec::new();
     }
-    let states_partitions =
-        matches!(panel::answering(report, voice.panel), Panel::Mapping | Panel::Alignment | Panel::Trace)
-            && !report.has_no_records();
+    let needs_no_match = report.settings.is_joined() && report.verdict.kind() == VerdictKind::NotNeeded;
+    let states_partitions = match panel::answering(report, voice.panel) {
+        Panel::Mapping => !needs_no_match || report.settings.pin.is_some(),
+        Panel::Alignment | Panel::Trace => true,
+        _ => false,
+    } && !report.has_no_records();
     let ignores_group = voice.panel == Panel::Consumers && names_outliers(report);
     let mut conditions = assumed::dependencies(voice);
     conditions.retain(|&Dependency { setting, need }| {
@@ -151,7 +155,8 @@ fn with_other_client(voice: &Voice, topic: TopicId) -> Option<Text> {
         n = matching,
         m = pairs.keys
     ];
-    Some(voice.message_with("if.otherClient", &values))
+    let id = if pairs.keys < report.alignment.compared_keys() { "if.otherClient.first" } else { "if.otherClient" };
+    Some(voice.message_with(id, &values))
 }
 
 /// A sentence as the main clause of a condition.

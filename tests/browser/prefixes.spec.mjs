@@ -35,6 +35,31 @@ test('typed ids have editable prefixes beside Redis keys, until the user decline
   await expect(sentence(page)).toContainText('With tags, 4 of 4 groups share a slot.');
 });
 
+test('beside other keys, the footer says that an id counts twice', async ({ page }) => {
+  await typeIds(page);
+  const twice = page.getByText('Each id has two keys, so its traffic counts twice');
+  await expect(twice).toBeHidden();
+  await add(page, 'user:1:cart');
+  await expect(twice).toBeVisible();
+});
+
+test('long prefixes show where they differ', async ({ page }) => {
+  await typeIds(page);
+  for (const [index, prefix] of ['settlement-ledger:balance:', 'settlement-ledger:pending-payouts:'].entries())
+    await page.getByRole('textbox', { name: `Prefix ${index + 1}` }).fill(prefix);
+  await expect(page.locator('.listhead')).toContainText(/:bal….*:pen…/);
+  await expect(page.getByRole('textbox', { name: 'Prefix 1' })).toHaveCSS('text-indent', /^-1\d\d/);
+  await expect(page.getByRole('textbox', { name: 'Prefix 2' })).toHaveCSS('text-indent', '0px');
+});
+
+test('the list loses its tags when a command with other keys takes the switch', async ({ page }) => {
+  await typeIds(page);
+  await page.getByRole('switch', { name: 'Hash tags' }).click();
+  await add(page, 'MGET ship:991:eta ship:991:route');
+  await expect(page.getByRole('switch', { name: 'Hash tags' })).not.toBeChecked();
+  await expect(page.locator('.keylist:visible')).toContainText(/alice.*4489.*14512/);
+});
+
 test('the first screen has the switch, and its small chart shows what the Redis tab would', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 860 });
   await open(page, '', false);

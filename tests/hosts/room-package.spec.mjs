@@ -76,7 +76,7 @@ test('a presenter and two phones vote, and the page has its lessons, help and ex
     await page.getByRole('button', { name: 'Copy link', exact: true }).click();
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(`${origin}/#v1:b=12`);
     const saving = page.waitForEvent('download');
-    await page.getByRole('link', { name: 'Save this page as one file' }).click();
+    await page.getByRole('link', { name: 'Save the app as one file' }).click();
     await (await saving).saveAs(info.outputPath('saved.html'));
 
     await page.getByRole('button', { name: 'Embed' }).click();

@@ -1,12 +1,15 @@
 // The two prefixes that ids get in the Redis tab: their fields beside the hash-tag switch, and the footer that names the assumption.
 
 import { valueOf } from '../base/fields.js';
-import { PLACEHOLDER, prefixesOf, readingFields } from '../base/prefixes.js';
+import { PLACEHOLDER, prefixesOf, readingFields, sharedWords } from '../base/prefixes.js';
 import { button } from '../ui/button.js';
 import { TextField } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
+
+/** A phone's field shows about this many characters. */
+const MAX_WHOLE = 12;
 
 /** Whether the headline is about the listed keys. @param {Now['report']} report */
 const isAboutKeys = ({ link, observed }) => valueOf(link, 'redis.command') === '' && !observed?.shown;
@@ -77,6 +80,10 @@ export class RedisPrefixes {
       const problem = refused === undefined ? issue(field) : words.text('page.prefix.space');
       text.update({ value, draft: undefined, issue: problem, label: words.text('page.prefix', { n: index + 1 }) });
       text.input.style.setProperty('--length', String(value.length));
+      // What tells the prefixes apart may lie beyond the field's width.
+      const cut = value.length > MAX_WHOLE ? sharedWords(prefixes).length : 0;
+      text.input.style.setProperty('--cut', String(cut));
+      setAttribute(text.input, 'data-cut', cut > 0);
       setAttribute(text.input, 'data-assumed', isAssumed);
       setText(id, report.settings.tags ? '{id}' : 'id');
     }
@@ -87,9 +94,11 @@ export class RedisPrefixes {
 export function prefixStep({ report, words }) {
   const prefixes = prefixesOf(report);
   if (!prefixes || !isAboutKeys(report)) return null;
+  // Beside keys that are no ids, the masters' shares then differ from those of the list.
+  const isMixed = report.redis.rows.some(({ keys }) => keys.length === 1);
   const text = {
     heading: words.text('page.prefixes.heading'),
-    title: words.text('page.prefixes.title'),
+    title: words.text(isMixed ? 'page.prefixes.twice' : 'page.prefixes.title'),
     remark: prefixes.some(({ isAssumed }) => isAssumed) ? words.text('page.prefixes.edit') : '',
     isBrief: true,
   };

@@ -22,6 +22,12 @@ export function prefixesOf(report) {
   });
 }
 
+/** The whole words that both prefixes start with, without the last separator. @param {{pattern: string}[]} prefixes */
+export function sharedWords([first, second]) {
+  const end = first.pattern.split('').findIndex((character, at) => character !== second.pattern[at]);
+  return first.pattern.slice(0, Math.max(end, 0)).replace(/[^\p{L}\p{N}]?[\p{L}\p{N}]*$/u, '');
+}
+
 /** The fields that choose a reading, and keep the switch and the prefixes as they are shown. @param {import('./engine.js').Report} report @param {string} reading */
 export function readingFields(report, reading) {
   const { isOn, field } = tagSwitch(report);

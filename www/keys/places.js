@@ -1,7 +1,7 @@
 // What the key list shows next to each key in the open panel: its partitions, consumers or slots, and whether they match.
 
 import { isAssumed } from '../base/origin.js';
-import { PLACEHOLDER, prefixesOf } from '../base/prefixes.js';
+import { PLACEHOLDER, prefixesOf, sharedWords } from '../base/prefixes.js';
 import { showsSlots } from '../base/settings.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -20,8 +20,12 @@ import { showsSlots } from '../base/settings.js';
 /** The placements that can send a key to any partition. */
 const SPREAD = ['random', 'sticky', 'round-robin'];
 
-/** A pattern's prefix, in the width of a slot's number. @param {string} pattern */
-const shortPrefix = (pattern) => pattern.replace(PLACEHOLDER, '').replace(/^(.{4}).{2,}$/u, '$1…');
+/** The prefixes without the words that they share, each in the width of a slot's number. @param {{pattern: string}[]} prefixes */
+function shortPrefixes(prefixes) {
+  const { length } = sharedWords(prefixes);
+  const rests = prefixes.map(({ pattern }) => pattern.slice(length).replace(PLACEHOLDER, ''));
+  return rests.map((rest) => rest.replace(/^(.{4}).{2,}$/u, '$1…'));
+}
 
 /** @param {Now} now @returns {Columns} */
 export function columnsOf({ report, words }) {
@@ -38,7 +42,8 @@ export function columnsOf({ report, words }) {
       matches: slots.length > 0 ? slots.every((slot) => slot === slots[0]) : null,
     });
     const answers = /** @type {const} */ (['keys.random', 'keys.together', 'keys.apart']);
-    const pair = prefixesOf(report)?.map(({ pattern }) => shortPrefix(pattern)) ?? ['A', 'B'];
+    const prefixes = prefixesOf(report);
+    const pair = prefixes ? shortPrefixes(prefixes) : ['A', 'B'];
     return {
       heads: literalKeys && !report.redis.tagging?.ids ? [words.text('keys.slot')] : pair,
       unit: 'keys.slot',

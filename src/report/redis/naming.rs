@@ -32,7 +32,10 @@ impl<'a> Naming<'a> {
     }
 
     pub(super) fn with(scenario: &'a Scenario, names: Option<Rc<Names>>, rename: &'a Rename) -> Self {
-        Self { redis: scenario.effective_redis(), for_ids: scenario.redis_for_ids(), names, rename }
+        // Beside a command with other keys, the what-if is off whatever the link says.
+        let is_off = names.is_some() && *rename == Rename::Keep;
+        let for_ids = scenario.redis_for_ids().map(|redis| Redis { tags: redis.tags && !is_off, ..redis });
+        Self { redis: scenario.effective_redis(), for_ids, names, rename }
     }
 
     pub(super) fn is_id(&self, listed_key: &[u8]) -> bool {

@@ -117,3 +117,26 @@ fn sampled_records_keep_the_condition() {
     assert!(!report.is_as_given() && !report.missing.is_empty());
     assert!(voice(&report).verdict().fixes.iter().all(|fix| fix.set.is_empty()));
 }
+
+#[test]
+fn a_join_without_co_partitioning_rests_on_no_partition_count() {
+    let assumed = "assumed=a,b,a.client,b.client,members";
+    assert!(!answer(&format!("join=global&{assumed}")).1.contains("rests on"));
+    let (_, line) = answer(&format!("join=foreign-key&{assumed}"));
+    assert!(line.starts_with("That rests on the assumed client of"), "{line}");
+
+    let (scenario, issues) = link::read(&format!("{OWN}&join=global&assumed=a.client,b.client"), None);
+    let lead = voice(&report(&scenario, issues)).sentence().lead.plain();
+    assert_eq!(lead, "This join does not require co-partitioning.");
+}
+
+#[test]
+fn another_client_says_when_it_was_tried_on_the_first_keys_only() {
+    let line = |count: u32| {
+        let link = format!("v1:origin=own&join=keyed&rows=&patterns=k<1..{count}>&b=6&assumed=a.client,b.client");
+        let (scenario, issues) = link::read(&link, None);
+        voice(&report(&scenario, issues)).sentence().rest.plain()
+    };
+    assert!(line(5000).contains(" of the first 1,000 keys would match."), "{}", line(5000));
+    assert!(line(500).contains(" of 500 would match."), "{}", line(500));
+}
