@@ -21,7 +21,7 @@ const WWW = {
   lesson: ['base', 'ui', 'share', 'figure'],
   room: ['base', 'ui', 'figure', 'lesson'],
   app: ['base', 'ui', 'state', 'panels', 'records', 'figure', 'keys'],
-  early: ['base', 'ui', 'keys'],
+  early: ['base', 'ui', 'figure', 'keys'],
   element: ['base', 'ui', 'state', 'early', 'figure', 'keys', 'lesson', 'app'],
   'co-partition': ['base', 'state', 'prose', 'element'],
   'co-partition-define': ['co-partition'],
