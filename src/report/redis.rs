@@ -186,8 +186,9 @@ pub(super) fn report(
     let cluster = redis.cluster();
     let owners = Owners(cluster.owners());
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
-    let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
-    let naming = Naming::with(scenario, what_if.as_ref().and_then(|what_if| what_if.names.clone()), rename);
+    let names = what_if.as_ref().and_then(|what_if| what_if.names.clone());
+    let naming = Naming::with(scenario, names, what_if.as_ref().map(|what_if| &what_if.rename));
+    let rename = naming.rename;
     let row_of = |key: &Placed| naming.row(&owners, key.id, [key.key, key.key_b]);
     let as_given = match placements.filter(|_| what_if.is_none()) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,

@@ -300,7 +300,7 @@ test("a puzzle says by itself when it is solved", async ({ page }) => {
   await page.getByLabel("command", { exact: true }).fill("MSET a 1 a 2");
   await expect(page.locator("[data-solved]")).toHaveCount(0);
   await page.getByLabel("command", { exact: true }).fill("MSET order{:}jakarta 1 payment{:}jakarta 2");
-  await expect(page.locator(".solution")).toContainText("puts every city in one slot");
+  await expect(page.locator(".solution")).toContainText("would put them all on one server");
   await expect(page.locator("[data-solved]")).toHaveCount(0);
   await page.getByLabel("command", { exact: true }).fill("MSET order:{jakarta} 1 payment:{jakarta} 2");
   await expect(page.locator("[data-solved]")).toHaveCount(1);

@@ -28,14 +28,15 @@ impl<'a> Naming<'a> {
     pub fn new(scenario: &'a Scenario, report: &'a RedisReport) -> Self {
         let shows_slots = matches!(scenario.view.panel, Panel::Redis | Panel::Trace) && scenario.can_tag();
         let names = shows_slots.then(|| Budget::unlimited(|budget| Names::of(scenario, budget))).flatten();
-        Self::with(scenario, names, report.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename))
+        Self::with(scenario, names, report.tagging.as_ref().map(|tagging| &tagging.rename))
     }
 
-    pub(super) fn with(scenario: &'a Scenario, names: Option<Rc<Names>>, rename: &'a Rename) -> Self {
+    /// `rename` is that of the what-if, if the report has one.
+    pub(super) fn with(scenario: &'a Scenario, names: Option<Rc<Names>>, rename: Option<&'a Rename>) -> Self {
         // Beside a command with other keys, the what-if is off whatever the link says.
-        let is_off = names.is_some() && *rename == Rename::Keep;
+        let is_off = names.is_some() && rename == Some(&Rename::Keep);
         let for_ids = scenario.redis_for_ids().map(|redis| Redis { tags: redis.tags && !is_off, ..redis });
-        Self { redis: scenario.effective_redis(), for_ids, names, rename }
+        Self { redis: scenario.effective_redis(), for_ids, names, rename: rename.unwrap_or(&Rename::Keep) }
     }
 
     pub(super) fn is_id(&self, listed_key: &[u8]) -> bool {

@@ -189,6 +189,12 @@ fn the_pairs_of_many_ids_are_certain_and_computed_in_slices() {
 }
 
 #[test]
+fn ids_have_no_tags_beside_a_command_with_other_keys() {
+    let report = auto(&["ann"], "redis.tags=on&redis.command=MGET ship:1:eta ship:1:route");
+    assert_eq!(names(&report), "user:ann cart:ann");
+}
+
+#[test]
 fn other_panels_have_the_pairs_for_programs_and_trace_follows_an_id() {
     let mapping = auto(&["ann", "bob"], "tags=on&panel=mapping");
     assert_eq!((mapping.redis.together, names(&mapping)), (2, "user:{ann} cart:{ann} user:{bob} cart:{bob}".into()));
