@@ -122,7 +122,7 @@ mod tests {
             alloc::format!("storefront:tenant:{{{tenant}}}:customer:{id}:{kind}")
         };
         let keys: [_; 8] = core::array::from_fn(key);
-        let keys = keys.each_ref().map(|key| key.as_str());
+        let keys = keys.each_ref().map(alloc::string::String::as_str);
         assert_eq!(parts(keys[0], &keys, 22).unwrap().concat(), "…{acme-i…}…1207:shopp…");
         for (key, width) in keys.iter().flat_map(|key| (18..70).map(move |width| (key, width))) {
             let label = parts(key, &keys, width).unwrap().concat();
