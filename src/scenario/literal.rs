@@ -84,6 +84,11 @@ impl Scenario {
         self.view.panel == Panel::Redis && self.has_literal_keys()
     }
 
+    /// Whether the open panel can show a key's slot.
+    pub(crate) fn shows_slots(&self) -> bool {
+        matches!(self.view.panel, Panel::Redis | Panel::Trace)
+    }
+
     /// Whether the open panel evaluates a Redis command that the user typed.
     pub(crate) fn evaluates_command(&self) -> bool {
         self.view.panel == Panel::Redis && self.redis.command.is_some()

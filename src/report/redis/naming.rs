@@ -4,14 +4,14 @@ use alloc::{borrow::Cow, rc::Rc, vec::Vec};
 
 use super::{
     Owners, RedisKey, RedisReport, RedisRow, RelatedKeys, Rename, ids::Names, is_one_slot, reading::looks_like_id,
-    slots::Tagging,
+    slots::Tagging, tagging::has_unrelated_command,
 };
 use crate::{
     cache::Budget,
     key,
     redis::slot,
     report::label,
-    scenario::{Panel, Redis, Scenario},
+    scenario::{Redis, Scenario},
 };
 
 pub(in crate::report) struct Naming<'a> {
@@ -26,7 +26,7 @@ pub(in crate::report) struct Naming<'a> {
 impl<'a> Naming<'a> {
     /// Ids have their prefixes only in the panels that show slots, since finding them is a pass over all keys.
     pub fn new(scenario: &'a Scenario, report: &'a RedisReport) -> Self {
-        let shows_slots = matches!(scenario.view.panel, Panel::Redis | Panel::Trace) && scenario.can_tag();
+        let shows_slots = scenario.shows_slots() && scenario.can_tag();
         let names = shows_slots.then(|| Budget::unlimited(|budget| Names::of(scenario, budget))).flatten();
         Self::with(scenario, names, report.tagging.as_ref().map(|tagging| &tagging.rename))
     }
@@ -34,7 +34,10 @@ impl<'a> Naming<'a> {
     /// `rename` is that of the what-if, if the report has one.
     pub(super) fn with(scenario: &'a Scenario, names: Option<Rc<Names>>, rename: Option<&'a Rename>) -> Self {
         // Beside a command with other keys, the what-if is off whatever the link says.
-        let is_off = names.is_some() && rename == Some(&Rename::Keep);
+        let is_off = names.as_ref().is_some_and(|names| match rename {
+            Some(rename) => *rename == Rename::Keep,
+            None => has_unrelated_command(scenario, &names.all),
+        });
         let for_ids = scenario.redis_for_ids().map(|redis| Redis { tags: redis.tags && !is_off, ..redis });
         Self { redis: scenario.effective_redis(), for_ids, names, rename: rename.unwrap_or(&Rename::Keep) }
     }

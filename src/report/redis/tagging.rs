@@ -283,9 +283,9 @@ pub(super) struct WhatIf {
     pub when_on: Rename,
 }
 
-/// Whether the headline is about a command that has none of these keys. The ids' tags would only make its answer a what-if.
-fn has_unrelated_command(scenario: &Scenario, keys: &Table) -> bool {
-    let Some(text) = scenario.redis.command.as_ref().filter(|_| scenario.evaluates_command()) else { return false };
+/// Whether the Redis headline is about a command with none of these keys. The ids' tags would only make its answer a what-if.
+pub(super) fn has_unrelated_command(scenario: &Scenario, keys: &Table) -> bool {
+    let Some(text) = scenario.redis.command.as_ref().filter(|_| scenario.shows_slots()) else { return false };
     let used = scenario.keys_of(text);
     let used: BTreeSet<_> = tree_of(used.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())));
     !used.is_empty() && !keys.rows().any(|(key, _)| key.is_some_and(|key| used.contains(key)))

@@ -190,8 +190,14 @@ fn the_pairs_of_many_ids_are_certain_and_computed_in_slices() {
 
 #[test]
 fn ids_have_no_tags_beside_a_command_with_other_keys() {
-    let report = auto(&["ann"], "redis.tags=on&redis.command=MGET ship:1:eta ship:1:route");
-    assert_eq!(names(&report), "user:ann cart:ann");
+    for (command, expected) in [("ship:1:eta ship:1:route", "user:ann"), ("user:ann cart:ann", "user:{ann}")] {
+        for ids in [&["ann"][..], &["ann", "bob"]] {
+            let fields = format!("redis.tags=on&redis.command=MGET {command}");
+            assert_eq!(names_of(&auto(ids, &fields).redis.rows[0])[0], expected);
+            let trace = auto(ids, &format!("{fields}&panel=trace&trace.view=slot")).trace.unwrap().slot.unwrap();
+            assert_eq!(trace.traced.key, expected);
+        }
+    }
 }
 
 #[test]
