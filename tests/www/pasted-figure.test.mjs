@@ -29,6 +29,7 @@ for (const [name, text] of Object.entries({
   'live figure': scriptCode(site) + snippet,
   post: `# Title\n\n<co-partition-value for="x">1</co-partition-value>\n\n${snippet}\nMore.`,
   MDX: toMdx(snippet),
+  'copy of MDX with no-break spaces': toMdx(snippet).replaceAll(' ', '\u00a0 '),
   minified: `<co-partition link='${link}' compact caption controls=b=4|9><div class=cp-card></div></co-partition>`,
   iframe: frameCode({ site: 'https://other.example/', link, attributes, title: 'a > b', height: 460 }),
   'iframe with a query': `<iframe src="embed.html?compact&caption&controls=b%3D4|9#${escaped}"></iframe>`,

@@ -43,7 +43,7 @@ function* tags(html, name) {
 
 /** The HTML in the string literal of the MDX form; any other text as it is. @param {string} text @returns {string} */
 function withoutMdx(text) {
-  const [, literal] = /__html: html \}\} \/>\)\(("[^"\\]*(?:\\.[^"\\]*)*")/.exec(text) ?? [];
+  const [, literal] = /__html:\s*html\s*\}\}\s*\/>\)\(("[^"\\]*(?:\\.[^"\\]*)*")/.exec(text) ?? [];
   try {
     return literal ? JSON.parse(literal) : text;
   } catch {
