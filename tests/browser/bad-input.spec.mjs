@@ -116,7 +116,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await expect(page.locator(".editor > .hint")).toContainText("Too many lines to edit as text.");
   // Without what the tab keeps of them, as when somebody else opens the link.
   await open(page, "v1:b=12&data=100000");
-  await expect(page.locator(".screenful > .issue")).toContainText("The original 100,000 keys did not fit in the link.");
+  await expect(page.locator(".screenful > .issue")).toContainText("The original 100,000 keys did not fit in the link, so this result is not about them.");
 });
 
 // Skipped content makes selecting thousands of lines take seconds in Chromium.

@@ -230,7 +230,7 @@ test("where nothing can be kept the page says so before", { tag: "@full" }, asyn
   await typeKeys(page, users(6000).join("\n"));
   await expect(note(page)).toHaveText("Keys not in the link; lost on reload");
   await page.reload();
-  await expect(notice(page)).toContainText("The original 6,000 keys did not fit in the link.");
+  await expect(notice(page)).toContainText("The original 6,000 keys did not fit in the link, so this result is not about them.");
 });
 
 test("of links that come at once the last one holds, and an edit after it counts; a compressed one is taken by address and attribute too", async ({ page }) => {

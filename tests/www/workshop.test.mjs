@@ -26,6 +26,12 @@ test('--minutes opens that version, for the slide and at /join', async (context)
   assert.equal((await parse('--minutes 60')).lesson.steps, '');
 });
 
+test('a room on loopback does not say that the network can join', async (context) => {
+  const { line } = await start(context);
+  assert.match(await line(''), /^Only this computer can open/);
+  assert.match(await line(''), /^Keep the presenter’s address/);
+});
+
 test('any other --minutes lists the choices', async () => {
   for (const args of ['--minutes 30', 'sizing --minutes 20', '--minutes constructor'])
     await assert.rejects(parse(args), /no version of \w+ minutes.*partitions has 20, 40, 60$/);
