@@ -170,6 +170,12 @@ mod tests {
         assert!(captions("v1:topics=1&workload=uniform&keys=100&events=1000").is_empty());
     }
 
+    #[test]
+    fn without_keys_the_small_mapping_says_what_its_lines_are() {
+        let captions = captions("v1:origin=own&rows=&panel=load");
+        assert_eq!(captions, ["alignment: No keys yet", "mapping: No keys yet: possible routes"]);
+    }
+
     /// The caption, the remark, the sign and the switch; `None` if there is no small chart of Redis.
     fn redis(text: &str) -> Option<String> {
         let (scenario, words) = (link::read(text, None).0, Words::of(Lang::En));
