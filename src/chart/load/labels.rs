@@ -143,7 +143,9 @@ impl Labeller<'_> {
 
     fn fit(&self, segment: &Segment, width: f64) -> Option<String> {
         let (name, room) = (segment.name?, font(segment).columns_in(width.max(0.0)));
-        (room >= columns(name).min(MIN_COLUMNS)).then(|| key_labels::label(self.report, name, room))?
+        // A hot key is named even where only one word fits, as in `…0001`.
+        let allowed = if segment.tone == Tone::HotKey { room.max(MIN_COLUMNS) } else { room };
+        key_labels::label(self.report, name, allowed).filter(|label| columns(label) <= room)
     }
 
     /// A name in its segment, up to `end`. It is shortened only if there is no more room after the bar.

@@ -100,6 +100,14 @@ fn a_hot_bar_on_a_phone_names_its_heaviest_key() {
 }
 
 #[test]
+fn a_hot_key_is_named_by_one_word_in_a_short_segment() {
+    let rows: Vec<_> = (1..=5000).map(|n| format!("tenant-{n:04},{:.0}", 1e5 / f64::from(n).powf(0.8))).collect();
+    let report = reported("v1:origin=own&a=48&b=64&panel=load", Some(&rows.join("\n")));
+    let labels = key_labels(Chart::Load, &report, &Told("height=240").look(Chart::Load, 358.0));
+    assert_eq!(labels.iter().filter(|label| *label == "…0001").count(), 2, "{labels:?}");
+}
+
+#[test]
 fn a_full_cell_names_its_heaviest_keys_and_counts_the_others() {
     let rows: Vec<_> = (1..=30).map(|weight| format!("shop-{weight},{weight}")).collect();
     let report = reported("v1:a=1&b=1", Some(&rows.join("\n")));
