@@ -351,3 +351,34 @@ fn commands_name_the_given_brokers() {
     let cluster = Cluster::healthy().topic("wide", 8, JAVA, &customers());
     assert_has(&cluster.inspect("orders wide", 0).out, &[&format!("--bootstrap-server {} --alter", cluster.address())]);
 }
+
+/// Only a check sets the status, and it does not follow the tone of an answer.
+#[test]
+fn the_exit_status_reports_the_check_that_was_asked_for() {
+    let cluster = Cluster::new();
+    // The further records are spread over the same 6,000 s, and `extra` gets each one's age.
+    let with = |extra: fn(i64) -> Record, records: i64| {
+        let ages = (0..records).map(|index| index * 6000 / records * 1000 + index % 6);
+        topic(&cluster, "delete", history::users(|_| 6).chain(ages.map(extra)))
+    };
+    let keyless = |age: i64| Record { key: None, partition: (age % 1000) as i32, age, bytes: 20 };
+    let heavy = |age| record("acme", 6, age);
+    let even = with(keyless, 0);
+    let [few_null_keys, many_null_keys] = [4, 900].map(|records| with(keyless, records));
+    let [uneven, hot] = [400, 3000].map(|records| with(heavy, records));
+    for (args, status) in [
+        (format!("{even} {few_null_keys} --expect aligned"), 0),
+        (format!("{even} {many_null_keys} --expect aligned"), 1),
+        (format!("{even} {many_null_keys}"), 0),
+        (format!("{even} {hot} --expect aligned"), 0),
+        (format!("{uneven} --max-skew 1.5"), 0),
+        (format!("{uneven} --max-skew 1.1"), 1),
+        (format!("{hot} --max-skew 1.5"), 1),
+        (hot.clone(), 0),
+        (format!("{even} --expect aligned"), 2),
+        (format!("{even} {hot} --expect ok"), 2),
+    ] {
+        println!("{args}");
+        cluster.inspect(&args, status);
+    }
+}
