@@ -10,6 +10,7 @@
 //! assert_eq!(missing, ["a.client", "b.client"]);
 //! ```
 
+mod configurations;
 mod defaults;
 pub(crate) mod records;
 
@@ -35,7 +36,7 @@ use crate::{
 pub enum Defaults {
     /// The value of the built-in example, as in a link.
     Example,
-    /// A default that is marked as assumed, so that the report names it or asks for the value.
+    /// A default that is marked as assumed, so that the report names it or asks for the value. A link or preset is complete, and has none.
     Assumed,
 }
 
@@ -148,9 +149,8 @@ impl Builder {
     /// The scenario, and an issue for each value that was corrected or skipped.
     pub fn finish(&self, defaults: Defaults) -> (Scenario, Vec<Issue>) {
         let (mut scenario, issues) = match defaults {
-            Defaults::Example => self.read(),
             Defaults::Assumed if self.is_own() => self.read_own(),
-            Defaults::Assumed => self.read_marking_example(),
+            _ => self.read(),
         };
         scenario.redis.tagging.recording.clone_from(&self.recording);
         (scenario, issues)

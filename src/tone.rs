@@ -9,8 +9,23 @@ choice! {
         Undecided = "random",
         /// No problem in what was checked.
         Good = "on",
-        /// Right only by chance, or harmful only in some applications.
+        /// Right only by chance or with a reservation, or harmful only in some applications.
         Risk = "luck",
+        /// A problem.
         Problem = "off",
+        /// A plain lookup, or a request for keys.
+        None = "none",
+    }
+}
+
+impl Tone {
+    /// The name of the sign that shows it; empty for none.
+    #[cfg(feature = "say")]
+    pub(crate) const fn glyph(self) -> &'static str {
+        match self {
+            Self::None => "",
+            Self::Problem => "hot",
+            tone => tone.id(),
+        }
     }
 }

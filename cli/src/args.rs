@@ -68,7 +68,8 @@ Common fields:
 Exit status:
   0  Success
   1  The --expect or --max-skew check failed
-  2  Invalid arguments or input, a warning with --strict, or a formula in --csv";
+  2  A check that cannot be decided, invalid arguments or input, a warning with
+     --strict, or a formula in --csv";
 
 /// Show which Kafka partition or Redis Cluster slot your keys go to
 #[derive(Parser)]
@@ -119,7 +120,7 @@ pub struct Scenario {
     /// Partition count of the topic
     #[arg(short, long, value_name = "N", value_parser = count(MAX_PARTITIONS), help_heading = "One topic", conflicts_with = "a")]
     pub partitions: Option<u32>,
-    /// Producer library, such as java (default), librdkafka or sarama
+    /// Producer library, such as java, librdkafka or sarama
     #[arg(long, value_name = "ID", help_heading = "One topic", conflicts_with = "a_client")]
     pub client: Option<String>,
     /// Partition count of topic A
@@ -269,7 +270,7 @@ pub struct Answer {
     pub given: Given,
     #[command(flatten)]
     pub output: Output,
-    /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
+    /// Make the answer a check: exit with status 1 if it fails, and 2 if it cannot be decided
     #[arg(long, value_name = "CHECK", help_heading = "Output")]
     pub expect: Option<Expected>,
     /// Exit with status 1 if the busiest partition exceeds this multiple of the mean
@@ -292,6 +293,9 @@ pub struct Open {
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Expected {
+    /// The answer has no problem and no reservation
+    Ok,
+    /// A join works: the same key bytes, partition count and partitioner, few null keys, and no assignor that splits it
     Aligned,
 }
 
@@ -310,7 +314,7 @@ pub struct Key {
     /// Partition count of the topic, or the topic as NAME:COUNT[:CLIENT]
     #[arg(short, long, value_name = "N", value_parser = Topic::parse)]
     pub partitions: Topic,
-    /// Producer library, such as java (default), librdkafka or sarama
+    /// Producer library, such as java, librdkafka or sarama; required unless the topic names it
     #[arg(long, value_name = "ID")]
     pub client: Option<String>,
     /// Key serializer, such as text, long or avro-string [default: the client's]
@@ -342,10 +346,10 @@ pub enum Listing {
 const FILTER: &str = "\
 Examples:
   In a shell (prints 0, a tab and 2):
-    printf 'BBCA\\n' | copartition partitions a=6 b=8
+    printf 'BBCA\\n' | copartition partitions 6 8 --client java
   In Spark SQL:
     SELECT TRANSFORM(key) ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t'
-    USING 'copartition partitions a=6 b=8' AS (a INT, b INT)
+    USING 'copartition partitions 6 8 --client java' AS (a INT, b INT)
     ROW FORMAT DELIMITED FIELDS TERMINATED BY '\\t' FROM records";
 
 /// Stream each key's partitions, as a filter for query engines
@@ -355,6 +359,7 @@ Examples:
 #[derive(Group)]
 #[command(after_help = FILTER)]
 #[command(mut_arg("words", |arg| arg.help("Files of keys (default: stdin), topics as NAME:COUNT[:CLIENT] or counts, a link, a preset, or settings such as a.format=hex")))]
+#[command(mut_arg("client", |arg| arg.help("Producer library of the topics that name none [default: java, with a note on stderr]")))]
 #[command(mut_arg("consumers", |arg| arg.hide(true)))]
 pub struct Filter {
     #[command(flatten)]

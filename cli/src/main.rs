@@ -7,7 +7,6 @@ mod output;
 
 use std::ffi::OsString;
 use std::io::IsTerminal;
-use std::path::Path;
 use std::process::ExitCode;
 use std::{env, io};
 
@@ -20,20 +19,13 @@ use output::terminal;
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error>>;
 
-/// The exit status for invalid arguments or input.
+/// The exit status for invalid arguments or input, and for a check that cannot be decided.
 const INVALID: u8 = 2;
 
-/// Commands that are read as a file of keys if one has that name.
-const POSSIBLE_FILE_NAMES: [&str; 5] = ["join", "load", "consumers", "resize", "redis"];
-
 fn main() -> ExitCode {
-    let mut words: Vec<OsString> = env::args_os().collect();
+    let words: Vec<OsString> = env::args_os().collect();
     if words.len() == 1 && io::stdout().is_terminal() && Source::redirected().is_none() {
         return Args::command().print_help().map_or(ExitCode::from(INVALID), |()| ExitCode::SUCCESS);
-    }
-    if let Some(first) = words.get_mut(1).filter(|first| names_file(first)) {
-        terminal::note(&input::request::words(None).with("cli.fileFirst", &[("given", &first.to_string_lossy())], 1));
-        *first = Path::new(".").join(&first).into();
     }
     let is_escaped = |text: &str| terminal::escape(text) != text;
     let args = match Args::try_parse_from(&words) {
@@ -49,11 +41,6 @@ fn main() -> ExitCode {
         terminal::error(&error.to_string());
         ExitCode::from(INVALID)
     })
-}
-
-fn names_file(word: &OsString) -> bool {
-    let path = Path::new(word);
-    POSSIBLE_FILE_NAMES.iter().any(|name| word == name) && path.exists() && !path.is_dir()
 }
 
 fn run(args: &Args) -> Result<ExitCode> {

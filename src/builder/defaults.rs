@@ -45,19 +45,6 @@ impl Builder {
         (scenario, issues)
     }
 
-    /// The scenario of a link or preset. With the user's keys, what is left of the example is assumed.
-    pub(super) fn read_marking_example(&self) -> (Scenario, Vec<Issue>) {
-        let (mut scenario, issues) = self.read();
-        if !self.keys.is_empty() && scenario.observed.is_empty() && !scenario.is_own {
-            let has_second_topic = self.other_topic().is_some() || self.keys.len() > 1 || self.counted_link().is_some();
-            let settings = listable(&scenario).chain((!has_second_topic).then_some(Setting::Topics));
-            let mut marked = self.clone();
-            marked.assume(settings.filter(|setting| !self.is_set(&setting.field())));
-            scenario.assumed = marked.assumed();
-        }
-        (scenario, issues)
-    }
-
     /// Replaces the list of assumed settings.
     pub(crate) fn assume(&mut self, settings: impl Iterator<Item = Setting>) {
         self.set("assumed", assumed_value(settings), Origin::Assumed);

@@ -15,6 +15,10 @@ const MIN_PINNED_RECORDS: u32 = 5;
 /// A fit is no coincidence if chance gives it less than once in this many tries.
 pub const MIN_ODDS: u64 = 1_000_000;
 
+/// From one null key in this many records, a join by key is broken.
+const ONE_IN: u32 = 50;
+pub(crate) const MAX_NULL_SHARE: f64 = 1.0 / ONE_IN as f64;
+
 /// A value is `None` or empty if it is unknown.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TopicFacts {
@@ -81,7 +85,6 @@ impl TopicFacts {
     /// Whether more records have a null key than a few strays. They match nothing in a join.
     pub fn lacks_keys(&self) -> bool {
         const MIN_NULLS: u32 = 5;
-        const ONE_IN: u32 = 50;
         self.records.as_ref().is_some_and(|records| records.nulls >= MIN_NULLS.max(records.keyed / ONE_IN))
     }
 

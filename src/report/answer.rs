@@ -1,10 +1,15 @@
-//! The answer to the question that a scenario selects (its [panel](crate::scenario::Panel)), as a machine-readable id and a severity.
+//! The answer to the question that a scenario selects (its [panel](crate::scenario::Panel)), as a machine-readable id and a tone.
 
 use serde::Serialize;
 
-use crate::tone::Tone;
+use super::Reason;
+use crate::{
+    observed::diagnose::{Finding, FindingKind},
+    scenario::TopicId,
+    tone::Tone,
+};
 
-/// The answer to the question that the scenario selects (its [panel](crate::scenario::Panel)), as an id and a severity.
+/// The answer to the question that the scenario selects (its [panel](crate::scenario::Panel)), as an id and a tone.
 ///
 /// In contrast, [`Verdict`](super::Verdict) is always about co-partitioning. For the answer as a sentence, use `say::Voice::sentence`.
 #[doc(alias = "result")]
@@ -99,35 +104,115 @@ pub struct Answer {
     /// - if the answer comes from [cluster output](super::Report::observations): the id of a
     ///   [`Finding`](crate::observed::diagnose::Finding), or `needs-keys` if there is none for the panel
     pub id: &'static str,
-    /// The severity:
+    /// The sign before the headline, with every reservation and problem counted:
     ///
-    /// - `on`: good, there is no problem
-    /// - `luck`: a risk, or a result that is right only by chance
-    /// - `off`: a problem
-    /// - `random`: undecided
+    /// - `on` (blue): there is nothing to add
+    /// - `off` (orange): a problem
+    /// - `luck` (grey): a risk, a reservation, or a result that is right only by chance
+    /// - `random` (grey): undecided
+    /// - `none`: a plain lookup, or a request for keys
     #[doc(alias = "severity", alias = "status")]
     pub tone: Tone,
+    /// The reservation or problem that changed the tone, if one did.
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "string | null"))]
+    pub reason: Option<Reason>,
+    /// What the id alone means. Fixes are offered by this, since none removes a reservation.
+    #[serde(skip)]
+    pub(crate) severity: Tone,
+    /// Whether a problem is that partitions, consumers, slots or values differ. That has its own glyph.
+    #[serde(skip)]
+    pub(crate) is_mismatch: bool,
 }
 
 impl Answer {
     /// The scenario has no keys.
-    pub(crate) const NO_KEYS: Self = Self::undecided("no-keys");
+    pub(crate) const NO_KEYS: Self = Self::undecided("no-keys").unsigned();
     /// The question is about keys, but only record counts or cluster output are known.
-    pub(crate) const NEEDS_KEYS: Self = Self::undecided("needs-keys");
+    pub(crate) const NEEDS_KEYS: Self = Self::undecided("needs-keys").unsigned();
     /// There is no result until the user gives a value.
     pub(crate) const MISSING_VALUE: Self = Self::undecided("missing-value");
     /// There is a result, but only for an assumed value.
     pub(crate) const UNCONFIRMED: Self = Self::undecided("assumed-value");
+    /// The keys are a sample that does not represent the whole topic.
+    pub(crate) const PARTIAL_SAMPLE: Self = Self::undecided("partial-sample");
+    /// The link was written without its imported data.
+    pub(crate) const MISSING_DATA: Self = Self::undecided("missing-data");
 
-    pub(crate) const fn new(id: &'static str, tone: Tone) -> Self {
-        Self { id, tone }
+    const fn new(id: &'static str, tone: Tone) -> Self {
+        Self { id, tone, reason: None, severity: tone, is_mismatch: false }
     }
 
-    const fn undecided(id: &'static str) -> Self {
+    pub(crate) const fn good(id: &'static str) -> Self {
+        Self::new(id, Tone::Good)
+    }
+
+    pub(crate) const fn risk(id: &'static str) -> Self {
+        Self::new(id, Tone::Risk)
+    }
+
+    pub(crate) const fn problem(id: &'static str) -> Self {
+        Self::new(id, Tone::Problem)
+    }
+
+    pub(crate) const fn mismatch(id: &'static str) -> Self {
+        Self { is_mismatch: true, ..Self::problem(id) }
+    }
+
+    pub(crate) const fn undecided(id: &'static str) -> Self {
         Self::new(id, Tone::Undecided)
     }
 
+    pub(crate) const fn unsigned(self) -> Self {
+        Self { tone: Tone::None, ..self }
+    }
+
+    /// Gives it this tone, and the reason if that is a change.
+    pub(crate) fn because(self, reason: Reason, tone: Tone) -> Self {
+        if tone == self.tone { self } else { Self { tone, reason: Some(reason), ..self } }
+    }
+
+    /// Makes it the problem that partitions or slots differ.
+    pub(crate) fn mismatch_because(self, reason: Reason) -> Self {
+        Self { is_mismatch: true, ..self.because(reason, Tone::Problem) }
+    }
+
+    /// Whether it is this answer, whatever has changed its tone.
+    pub(crate) fn is(self, other: impl Into<Self>) -> bool {
+        let other = other.into();
+        (self.id, self.severity) == (other.id, other.severity)
+    }
+
+    /// Whether its [severity](Self::severity) is a problem.
     pub(crate) fn is_problem(self) -> bool {
-        self.tone == Tone::Problem
+        self.severity == Tone::Problem
+    }
+
+    /// The same, or whether a match by chance is a problem because one of the pair differs from the other topics.
+    pub(crate) fn is_problem_of_pair(self) -> bool {
+        self.is_problem() || self.reason == Some(Reason::TopicsDiffer)
+    }
+
+    /// The name of the sign that shows its tone; empty for none.
+    #[cfg(feature = "say")]
+    pub(crate) fn glyph(self) -> &'static str {
+        match self.tone {
+            Tone::Problem if self.is_mismatch => "off",
+            Tone::Undecided if self.reason == Some(Reason::AssumedValue) => "neutral",
+            tone => tone.glyph(),
+        }
+    }
+}
+
+impl From<&Finding> for Answer {
+    fn from(finding: &Finding) -> Self {
+        use FindingKind::{CountDiffers, CrossSlot, MildSkew, PartitionsSplit, SeveralPartitioners};
+        let answer = Self::new(finding.id.id(), finding.tone);
+        match (finding.tone, finding.id) {
+            (Tone::Good, MildSkew) => answer.because(Reason::UnevenPartitions(TopicId::A), Tone::Risk),
+            (Tone::Problem, CountDiffers | CrossSlot | PartitionsSplit | SeveralPartitioners) => {
+                Self::mismatch(answer.id)
+            }
+            _ => answer,
+        }
     }
 }

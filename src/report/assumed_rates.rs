@@ -4,7 +4,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Report, panel};
+use super::Report;
 use crate::scenario::{Panel, Scenario, Weight, link};
 
 /// Records per second written to the topic, and processed by one consumer.
@@ -33,10 +33,11 @@ impl Report {
         (self.link, self.link_complete) = link::write(given);
         self.assumed_rates = missing(given);
         if self.is_as_given() {
-            return self.withhold_commands();
+            self.withhold_commands();
+        } else {
+            self.panel_fixes.clear();
+            self.verdict.fixes.clear();
         }
-        self.panel_fixes.clear();
-        self.verdict.fixes.clear();
-        self.answer = panel::answer(self, Panel::Lag);
+        self.conclude();
     }
 }

@@ -15,7 +15,6 @@ use super::{
     fix::{FixKind, Target, count::DESCRIBE_TOPICS},
     kind::{CheckKind, VerdictKind},
     panel::{self, consumers::ConsumersAnswer, mapping::MappingAnswer, records::RecordsAnswer},
-    signed::{Sign, Signed},
 };
 use crate::{
     scenario::{Panel, Setting, TopicId},
@@ -29,13 +28,15 @@ pub(crate) enum Policy {
     Ask,
     /// For the page and its figures.
     AsGiven,
+    /// For a check, which also asks for a value that a link to an example lists as assumed.
+    Check,
 }
 
 impl Policy {
     /// Whether a setting has only a placeholder.
     pub(super) fn is_unset(self, report: &Report, setting: Setting) -> bool {
         let is_taken = self == Self::AsGiven && report.origins.taken.contains(&setting);
-        report.settings.is_own && report.origin(setting) == Origin::Assumed && !is_taken
+        (report.settings.is_own || self == Self::Check) && report.origin(setting) == Origin::Assumed && !is_taken
     }
 
     pub(super) fn unset(self, report: &Report, panel: Panel) -> Unset {
@@ -68,9 +69,9 @@ impl Unset {
     }
 
     /// The computed answer, unless it is a verdict that another value could overturn.
-    pub(super) fn qualify(&self, computed: Signed) -> Signed {
-        let stands = computed.answer.tone == Tone::Undecided || self.needed_for(&[Need::Verdict]).is_empty();
-        if stands { computed } else { Signed { answer: Answer::UNCONFIRMED, sign: Sign::Undecided } }
+    pub(super) fn qualify(&self, computed: Answer) -> Answer {
+        let stands = computed.severity == Tone::Undecided || self.needed_for(&[Need::Verdict]).is_empty();
+        if stands { computed } else { Answer::UNCONFIRMED }
     }
 
     /// Removes the fixes that another value could make wrong. A salt or another key for a hot key does no harm under another client.
@@ -111,26 +112,24 @@ impl Report {
     }
 
     /// The pending values that keep an all-clear open.
-    #[cfg(feature = "say")]
     pub(crate) fn open_values(&self) -> Vec<Setting> {
         let decides_bytes = |setting: &Setting| matches!(setting, Setting::Schema(_) | Setting::Format(_));
         self.pending.iter().copied().filter(decides_bytes).collect()
     }
 
-    #[cfg(feature = "say")]
     pub(crate) fn has_open_all_clear(&self) -> bool {
         self.has_all_clear() && !self.open_values().is_empty()
     }
 
     /// Whether the answer says that a join works.
     pub(crate) fn has_all_clear(&self) -> bool {
-        let all_clears: [Signed; 4] = [
+        let all_clears: [Answer; 4] = [
             MappingAnswer::Verdict(VerdictKind::Aligned).into(),
             MappingAnswer::Verdict(VerdictKind::NotNeeded).into(),
             ConsumersAnswer::KeysTogether.into(),
             RecordsAnswer::LookupsHit.into(),
         ];
-        self.settings.is_joined() && all_clears.iter().any(|all_clear| all_clear.answer == self.answer)
+        self.settings.is_joined() && all_clears.into_iter().any(|all_clear| self.answer.is(all_clear))
     }
 
     /// Replaces each command that alters or creates a topic on an assumed count, or an assumed rate, with the one that shows the counts.
@@ -148,12 +147,6 @@ impl Report {
                 fix.command = DESCRIBE_TOPICS.into();
             }
         }
-    }
-
-    /// Whether asking would give another report.
-    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
-    pub(crate) fn rests_on_taken_values(&self) -> bool {
-        self.is_as_given() && !(self.origins.taken.is_empty() && self.assumed_rates.is_empty())
     }
 }
 

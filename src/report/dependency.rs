@@ -120,7 +120,7 @@ fn has_schema(report: &Report, topic: TopicId) -> bool {
 /// Whether the known values alone break the join.
 fn join_fails_regardless(report: &Report, policy: Policy) -> bool {
     let breaks = |check| check != CheckKind::Consumers && is_decided_under(report, policy, check);
-    counts_differ_under(report, policy) || report.verdict.failed().any(breaks)
+    counts_differ_under(report, policy) || report.loses_null_keys() || report.verdict.failed().any(breaks)
 }
 
 /// Whether topics that are joined by key are known to have different partition counts.

@@ -49,11 +49,12 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
         weighted.record(&mut report.evidence);
         (report.link, report.link_complete) = link::write(as_given);
     }
-    conclude(scenario, &mut report);
+    settle_verdict(scenario, &mut report);
     let unset = panel::unset(&report, open_panel);
     report.missing = unset.missing();
     report.unconfirmed = unset.unconfirmed();
     report.find_pending();
+    report.conclude();
     if report.has_all_clear() {
         let mut compared = report.pending.clone();
         compared.retain(|setting| !matches!(setting, Setting::Partitions(_)));
@@ -103,15 +104,16 @@ fn sections_without_rows(
     Ok(report)
 }
 
-/// Computes the report's sections and its answer, but does not measure fixes.
+/// Computes the report's sections and its panel's own answer, without reservations or measured fixes.
 fn analyze(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &Budget) -> Resumable<Report> {
     let mut report = sections(scenario, issues, options, budget)?;
-    conclude(scenario, &mut report);
+    settle_verdict(scenario, &mut report);
+    report.answer = panel::answer(&report, scenario.view.panel);
     Ok(report)
 }
 
-/// Settles the verdict and the answer, once every section is known.
-fn conclude(scenario: &Scenario, report: &mut Report) {
+/// Settles the verdict and the origins of its values, once every section is known.
+fn settle_verdict(scenario: &Scenario, report: &mut Report) {
     topics::fail_verdict_if_other_topics_differ(report);
     if let Some(join) = report.evidence.judgement.overrules(report.verdict.join)
         && report.settings.is_joined_by_key()
@@ -119,7 +121,6 @@ fn conclude(scenario: &Scenario, report: &mut Report) {
         report.verdict.overrule(join);
     }
     report.origins = Origins::new(scenario, report);
-    report.answer = panel::answer(report, scenario.view.panel);
 }
 
 /// Computes the report's sections.
@@ -203,7 +204,7 @@ fn shared_sections(
         trace: if context.has_keys() { trace::report(scenario, placements, owners) } else { None },
         yours: yours::report(scenario, owners),
         settings: settings::report(scenario, &link, placements.pinned_row),
-        // `evaluate` and `conclude` fill in these.
+        // `evaluate` fills in these.
         client_pairs: None,
         missing: Vec::new(),
         unconfirmed: Vec::new(),

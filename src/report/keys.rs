@@ -145,7 +145,7 @@ impl KeyRow {
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Mapping {
-    /// The kind of layout. The first that applies is used:
+    /// How the keys are grouped for `bands` and `covers`, which need not be how a chart draws them. The first that applies is used:
     ///
     /// - `partitions`: the partitions of the only topic
     /// - `matrix`: a grid of topic A's by topic B's partitions, if either has more than [`MAX_LANES`]

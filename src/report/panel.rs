@@ -1,7 +1,7 @@
 //! One module per panel: its analysis, its answer and its fixes.
 //!
 //! A panel is a view of the report that answers one question, such as whether a partition is hot. The scenario selects the *open* panel.
-//! Each module has an enum of its answers, which converts to a [`Signed`] answer: a stable id, a severity and a sign.
+//! Each module has an enum of its answers, which converts to an [`Answer`].
 //!
 //! - *Cluster output* is pasted output of Kafka or Redis tools. Where it answers a panel's question, it replaces the computed answer.
 //! - A *finding* is one conclusion from cluster output, and the *diagnosis* ([`Report::observations`]) has all of them. A panel's
@@ -31,7 +31,6 @@ use super::{
     context::Context,
     dependency::{self, Dependency, Need},
     fix::FixVerifier,
-    signed::{Sign, Signed},
 };
 use crate::{
     cache::Resumable,
@@ -68,7 +67,7 @@ pub(super) struct PanelModel {
     /// Computes what only this panel shows. Slow steps are cached, and `?` on them pauses when the budget runs out.
     pub analyze: for<'a> fn(&'a Context) -> Resumable<Option<ReportUpdate<'a>>>,
     /// Its answer. This is also called while another panel is open, when its own section may be missing.
-    pub answer: fn(&Report) -> Signed,
+    pub answer: fn(&Report) -> Answer,
     /// The settings that its answer depends on, and what each is needed for.
     pub dependencies: fn(&Report, Policy) -> Vec<Dependency>,
     /// Whether its answer depends on the traffic of the whole topic, which a capped or partial sample does not show.
@@ -95,7 +94,7 @@ pub(super) struct PanelModel {
 const DEFAULT: PanelModel = PanelModel {
     analyze: |_| Ok(None),
     // Placeholders: every panel overrides these two.
-    answer: |_| Signed::NO_KEYS,
+    answer: |_| Answer::NO_KEYS,
     dependencies: |_, _| Vec::new(),
     needs_whole_topic: |_| false,
     fixes: |_, _| Ok(Vec::new()),
@@ -128,39 +127,37 @@ pub(super) fn model(panel: Panel) -> &'static PanelModel {
 }
 
 /// A panel's answer: the leading finding if cluster output is shown, a request for input if some is missing, or else the computed one.
-pub(crate) fn signed(report: &Report, panel: Panel) -> Signed {
+///
+/// [`Report::result`] adds the reservations and further problems.
+pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
     if report.lacks_data {
-        return Signed::MISSING_DATA;
+        return Answer::MISSING_DATA;
     }
     if let Some(diagnosis) = report.observations() {
         // If the output says nothing about this panel, only keys could answer it.
-        return diagnosis.lead(panel.id()).map_or(Signed::NEEDS_KEYS, Signed::from);
+        return diagnosis.lead(panel.id()).map_or(Answer::NEEDS_KEYS, Answer::from);
     }
     let unset = unset(report, panel);
     if !unset.missing().is_empty() {
-        Signed { answer: Answer::MISSING_VALUE, sign: Sign::Undecided }
+        Answer::MISSING_VALUE
     } else if needs_wider_sample(report, panel) {
-        Signed::PARTIAL_SAMPLE
+        Answer::PARTIAL_SAMPLE
     } else {
         unset.qualify((model(answering(report, panel)).answer)(report))
     }
-}
-
-pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
-    signed(report, panel).answer
 }
 
 /// The panel whose answer stands for this one's. What was observed outranks what was computed.
 pub(crate) fn answering(report: &Report, panel: Panel) -> Panel {
     let has_records = !report.evidence.judgement.topics.is_empty() && report.observations().is_none();
     // Records with only null keys leave a panel nothing to route.
-    let yields = || (model(panel).yields_to_records)(report) || (model(panel).answer)(report) == Signed::NO_KEYS;
+    let yields = || (model(panel).yields_to_records)(report) || (model(panel).answer)(report) == Answer::NO_KEYS;
     if has_records && yields() { Panel::Producer } else { panel }
 }
 
 /// A panel's answer if every assumed value is right.
 pub(crate) fn computed_answer(report: &Report, panel: Panel) -> Answer {
-    (model(answering(report, panel)).answer)(report).answer
+    (model(answering(report, panel)).answer)(report)
 }
 
 /// The fixes that the open panel offers.

@@ -1,7 +1,7 @@
 //! What there is to add to a result that has no certain problem. The first reservation makes its sign grey and leads its text.
 
 use super::{
-    Answer, Origin, Overall, Report, Settings,
+    Answer, Origin, Overall, Reason, Report, Settings,
     fix::group::library_without_assignor,
     kind::{CheckKind, VerdictKind},
     load::{KeyCandidate, traits::Order},
@@ -21,91 +21,24 @@ use crate::{
 /// From this share of the traffic, records without a key are worth naming.
 const KEYLESS: f64 = 0.2;
 
-/// In order of precedence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Reservation {
-    /// The link could not hold this many keys, on which the result depends.
-    MissingKeys(u32),
-    /// The result is about a condition that this kind of join does not need.
-    NotNeeded,
-    /// Records replays a join by key in place of a foreign-key join.
-    NotReplayed,
-    /// The busiest consumer's share of a stated rate exceeds its stated capacity.
-    OverCapacity,
-    /// One topic of a join with a global table has a salt, which the lookup may drop.
-    SaltedLookup,
-    /// A key format rejects keys, which no load includes.
-    SkippedKeys,
-    /// The file reader rejected rows, of which one may be a hot key.
-    RejectedRows,
-    /// The keys are days, hours or minutes.
-    KeyedByTime(TopicId),
-    MostlyKeyless(TopicId),
-    UnevenPartitions(TopicId),
-    UnevenConsumers,
-    /// This many consumers have at least twice the partitions of another.
-    DoubledPartitions(u32),
-    /// A further topic places its keys unlike topics A and B, so their load says nothing about it.
-    UncheckedTopic(TopicId),
-    /// Consumers get unequal parts of the records without a fixed partition, which their load omits.
-    UncountedRecords,
-    /// Both topics of a join have a salt, so it works only if one is copied to every bucket.
-    SaltedJoin,
-    /// The assignor splits partition numbers that the given keys of topics A and B do not have.
-    SplitElsewhere,
-    /// The join needs no matching partitions, but a producer ignores keys, which a table cannot afford.
-    UnorderedTable,
-    /// The producers' library, which the consumers are assumed to use, lacks the assignor.
-    MissingAssignor,
-    /// The assignor is assumed, and that library has another default, which changes the result.
-    OtherDefault,
-    /// A joined topic has records without a key. Topic A's are never stored, and topic B's miss.
-    NullKeys,
-    /// Keys match, but their topics are not co-partitioned.
-    ByChance,
-    /// Cluster output shows a problem of the load or the consumers, but the plan is modelled from the keys alone.
-    ObservedProblem,
-    /// The recommended partition count rests on an assumed number of consumers.
-    AssumedGroup,
-    /// The busiest consumer is above the target utilization of a stated capacity.
-    NoHeadroom,
-    /// The recommended partition count leaves this many consumers without a partition of the topic.
-    SpareConsumers(TopicId, u32),
-    /// The consumers' capacity is compared with one topic's rate, but they read other topics too.
-    OneTopic(TopicId),
-    /// A resize is compared with today's salted keys, but the partition count decides which keys are hot.
-    OtherHotKeys,
-    /// The tag that commands need is a constant or a field's name, so it puts all ids of a family in one slot.
-    OneSlotForAllIds,
-    /// A blocking command has no number where its timeout belongs. That value is removed, and may have been a variable.
-    NoTimeout,
-}
-
 impl Report {
     /// The first reservation about a panel's computed answer.
-    pub(crate) fn reservation(&self, panel: Panel) -> Option<Reservation> {
-        let is_computed = self.observations().is_none() && panel::answering(self, panel) == panel;
-        if !is_computed {
-            return None;
-        }
-        if let Some(doubt) = self.about_missing_keys(panel).or_else(|| self.about_kind_of_join(panel)) {
+    pub(super) fn reservation(&self, panel: Panel) -> Option<Reason> {
+        if let Some(doubt) = self.about_kind_of_join(panel) {
             return Some(doubt);
         }
         if panel::computed_answer(self, panel).is_problem() {
             let hotter = self.load.hotter_topic().filter(|_| panel == Panel::Load && self.keys.distinct > 0)?;
-            return self.load.topic(hotter).may_be_hot_by_skipping().then_some(Reservation::SkippedKeys);
+            return self.load.topic(hotter).may_be_hot_by_skipping().then_some(Reason::SkippedKeys);
         }
-        let is_clear = panel::computed_answer(self, panel).tone == Tone::Good;
+        let is_clear = panel::computed_answer(self, panel).severity == Tone::Good;
         let has_join = self.settings.is_joined_by_key();
-        let skipped = (is_clear && self.keys.skipped_keys > 0).then_some(Reservation::SkippedKeys);
+        let skipped = (is_clear && self.keys.skipped_keys > 0).then_some(Reason::SkippedKeys);
         let seems_even =
             is_clear || (panel == Panel::Load && matches!(panel::load::answer(self), LoadAnswer::SmallSample));
-        let skipped = skipped.or((seems_even && self.load.has_rejected_rows).then_some(Reservation::RejectedRows));
+        let skipped = skipped.or((seems_even && self.load.has_rejected_rows).then_some(Reason::RejectedRows));
         match panel {
             Panel::Load => skipped.or_else(|| self.about_load()),
-            Panel::Consumers if is_clear && !has_join && self.group_doubts.is_over_capacity() => {
-                Some(Reservation::OverCapacity)
-            }
             Panel::Consumers => match panel::consumers::answer(self) {
                 ConsumersAnswer::Balanced => skipped
                     .or_else(|| self.about_balance())
@@ -115,14 +48,14 @@ impl Report {
                 ConsumersAnswer::KeysTogether if has_join && is_clear => {
                     let differs = self.verdict.kind() == VerdictKind::TopicsDiffer;
                     self.reservation_about_match()
-                        .or(differs.then_some(Reservation::ByChance))
+                        .or(differs.then_some(Reason::ByChance))
                         .or_else(|| self.about_join())
                         .or_else(|| self.about_library())
                 }
                 ConsumersAnswer::EqualPartitions if has_join && is_clear && !self.joins_null_keys() => {
                     self.about_library()
                 }
-                _ => (is_clear && self.joins_null_keys()).then_some(Reservation::NullKeys),
+                _ => (is_clear && self.joins_null_keys()).then_some(Reason::NullKeys),
             },
             Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Records
                 if panel == self.panel() && self.has_all_clear() =>
@@ -130,7 +63,7 @@ impl Report {
                 self.about_join().or_else(|| self.about_library().filter(|_| self.rests_on_group()))
             }
             Panel::Plan | Panel::Lag if is_clear && self.has_observed_problem() => {
-                skipped.or(Some(Reservation::ObservedProblem))
+                skipped.or(Some(Reason::ObservedProblem))
             }
             Panel::Plan => skipped.or_else(|| self.about_plan()).or_else(|| {
                 let about_group = self.about_headroom().or_else(|| self.about_spare_consumers());
@@ -140,15 +73,15 @@ impl Report {
                 skipped.or_else(|| self.about_headroom().or_else(|| self.about_capacity()).filter(|_| is_clear))
             }
             Panel::Redis if is_clear && self.redis.command.rows.iter().any(CommandRow::lacks_timeout) => {
-                Some(Reservation::NoTimeout)
+                Some(Reason::NoTimeout)
             }
             Panel::Redis => {
                 let gathered = self.redis.tagging.as_ref()?.gathered_family();
-                gathered.filter(|_| is_clear).map(|_| Reservation::OneSlotForAllIds)
+                gathered.filter(|_| is_clear).map(|_| Reason::OneSlotForAllIds)
             }
             Panel::Change => {
                 let topic = self.settings.topic(self.change.as_ref()?.of);
-                (is_clear && topic.salt > 0 && topic.salted == "hot").then_some(Reservation::OtherHotKeys)
+                (is_clear && topic.salt > 0 && topic.salted == "hot").then_some(Reason::OtherHotKeys)
             }
             _ => None,
         }
@@ -156,8 +89,11 @@ impl Report {
 
     /// Whether a reservation says that the panel's problem may be none.
     pub(crate) fn doubts_problem(&self, panel: Panel) -> bool {
-        use Reservation::{MissingKeys, NotNeeded, NotReplayed, SaltedLookup, SkippedKeys};
-        matches!(self.reservation(panel), Some(MissingKeys(_) | NotNeeded | NotReplayed | SaltedLookup | SkippedKeys))
+        use Reason::{MissingKeys, NotNeeded, NotReplayed, SaltedLookup, SkippedKeys};
+        matches!(
+            self.leading_reason(panel),
+            Some(MissingKeys(_) | NotNeeded | NotReplayed | SaltedLookup | SkippedKeys)
+        )
     }
 
     /// Whether a key with different partitions, or a lookup that misses, is shown as a problem.
@@ -170,18 +106,18 @@ impl Report {
     }
 
     /// The reservation about any one key that has the same partition in topics A and B.
-    pub(crate) fn reservation_about_match(&self) -> Option<Reservation> {
+    pub(crate) fn reservation_about_match(&self) -> Option<Reason> {
         let is_co_partitioned = matches!(
             self.verdict.kind(),
             VerdictKind::Aligned | VerdictKind::SplitByConsumers | VerdictKind::TopicsDiffer
         );
-        (self.settings.is_joined_by_key() && !is_co_partitioned).then_some(Reservation::ByChance)
+        (self.settings.is_joined_by_key() && !is_co_partitioned).then_some(Reason::ByChance)
     }
 
-    pub(crate) fn reservation_about_column(&self, candidate: &KeyCandidate) -> Option<Reservation> {
-        let skipped = candidate.load.traits.has_skipped_keys.then_some(Reservation::SkippedKeys);
+    pub(crate) fn reservation_about_column(&self, candidate: &KeyCandidate) -> Option<Reason> {
+        let skipped = candidate.load.traits.has_skipped_keys.then_some(Reason::SkippedKeys);
         skipped
-            .or(self.load.has_rejected_rows.then_some(Reservation::RejectedRows))
+            .or(self.load.has_rejected_rows.then_some(Reason::RejectedRows))
             .or_else(|| candidate.load.all_traffic().reservation(self.load.of))
             .filter(|_| {
                 candidate.has_hot_partition() != Some(true) || candidate.load.all_traffic().may_be_hot_by_skipping()
@@ -189,7 +125,7 @@ impl Report {
     }
 
     /// Whether topics are co-partitioned, or a consumer is idle, does not depend on the keys.
-    fn about_missing_keys(&self, panel: Panel) -> Option<Reservation> {
+    pub(super) fn about_missing_keys(&self, panel: Panel) -> Option<Reason> {
         let keys = self.missing_keys?;
         let depends_on_keys = match panel {
             Panel::Load | Panel::Plan | Panel::Lag | Panel::Change => true,
@@ -199,10 +135,10 @@ impl Report {
             Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Producer => false,
         };
         let has_result = ![Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::computed_answer(self, panel));
-        (depends_on_keys && has_result).then_some(Reservation::MissingKeys(keys))
+        (depends_on_keys && has_result).then_some(Reason::MissingKeys(keys))
     }
 
-    fn about_kind_of_join(&self, panel: Panel) -> Option<Reservation> {
+    pub(super) fn about_kind_of_join(&self, panel: Panel) -> Option<Reason> {
         if !self.join_ignores(CheckKind::Consumers) {
             return None;
         }
@@ -211,14 +147,14 @@ impl Report {
         match panel {
             Panel::Consumers => {
                 matches!(panel::consumers::answer(self), ConsumersAnswer::KeysSplit | ConsumersAnswer::KeysTogether)
-                    .then_some(Reservation::NotNeeded)
+                    .then_some(Reason::NotNeeded)
             }
             Panel::Records if self.has_foreign_key_join() => {
-                panel::records::miss_share(self).map(|_| Reservation::NotReplayed)
+                panel::records::miss_share(self).map(|_| Reason::NotReplayed)
             }
-            Panel::Records => (misses() && self.has_salted_lookup()).then_some(Reservation::SaltedLookup),
+            Panel::Records => (misses() && self.has_salted_lookup()).then_some(Reason::SaltedLookup),
             Panel::Mapping | Panel::Alignment | Panel::Trace => {
-                self.has_salted_lookup().then_some(Reservation::SaltedLookup)
+                self.has_salted_lookup().then_some(Reason::SaltedLookup)
             }
             _ => None,
         }
@@ -240,15 +176,15 @@ impl Report {
             && self.records.as_ref().map_or(is_described, |records| records.store == Store::Consumer)
     }
 
-    fn about_load(&self) -> Option<Reservation> {
+    fn about_load(&self) -> Option<Reason> {
         if !matches!(panel::load::answer(self), LoadAnswer::Measured(_) | LoadAnswer::SmallSample | LoadAnswer::Spread)
         {
             return None;
         }
         let of_topic = |topic: TopicId| self.load.topic(topic).reservation(topic);
         match TopicId::PAIR.into_iter().filter_map(of_topic).min() {
-            Some(Reservation::UnevenPartitions(_)) => of_topic(self.load.hotter_topic()?),
-            first => first.or_else(|| self.unchecked_topic().map(Reservation::UncheckedTopic)),
+            Some(Reason::UnevenPartitions(_)) => of_topic(self.load.hotter_topic()?),
+            first => first.or_else(|| self.unchecked_topic().map(Reason::UncheckedTopic)),
         }
     }
 
@@ -267,20 +203,20 @@ impl Report {
         TopicId::PAIR.into_iter().any(|topic| self.load.topic(topic).traits.order == Order::LostToSalt)
     }
 
-    fn about_join(&self) -> Option<Reservation> {
+    fn about_join(&self) -> Option<Reason> {
         self.has_salted_join()
-            .then_some(Reservation::SaltedJoin)
+            .then_some(Reason::SaltedJoin)
             .or_else(|| self.about_tables())
             .or_else(|| self.about_assignment())
-            .or(self.joins_null_keys().then_some(Reservation::NullKeys))
+            .or(self.joins_null_keys().then_some(Reason::NullKeys))
     }
 
-    fn about_tables(&self) -> Option<Reservation> {
+    fn about_tables(&self) -> Option<Reason> {
         let ignores_keys = |topic| {
             resolve(&self.settings.topic(topic).client).is_some_and(|client| matches!(client.rule, Rule::IgnoresKey(_)))
         };
         (self.join_ignores(CheckKind::Count) && TopicId::PAIR.into_iter().any(ignores_keys))
-            .then_some(Reservation::UnorderedTable)
+            .then_some(Reason::UnorderedTable)
     }
 
     /// The share of a topic's traffic that has a null key.
@@ -293,25 +229,24 @@ impl Report {
         self.settings.is_joined() && TopicId::PAIR.into_iter().any(|topic| self.null_key_share(topic) > 0.0)
     }
 
-    fn about_library(&self) -> Option<Reservation> {
+    fn about_library(&self) -> Option<Reason> {
         (self.consumers.members > 1 && library_without_assignor(&self.settings).is_some())
-            .then_some(Reservation::MissingAssignor)
+            .then_some(Reason::MissingAssignor)
             .or_else(|| self.about_default_assignor())
     }
 
-    fn about_default_assignor(&self) -> Option<Reservation> {
-        self.group_doubts.other_default.map(|_| Reservation::OtherDefault)
+    fn about_default_assignor(&self) -> Option<Reason> {
+        self.group_doubts.other_default.map(|_| Reason::OtherDefault)
     }
 
-    fn about_partition_counts(&self) -> Option<Reservation> {
+    fn about_partition_counts(&self) -> Option<Reason> {
         let (group, [fewest, _]) = (self.group_doubts, self.consumers.partitions_each);
-        (fewest > 0 && group.doubled > 0 && !group.has_headroom())
-            .then_some(Reservation::DoubledPartitions(group.doubled))
+        (fewest > 0 && group.doubled > 0 && !group.has_headroom()).then_some(Reason::DoubledPartitions(group.doubled))
     }
 
-    fn about_headroom(&self) -> Option<Reservation> {
+    fn about_headroom(&self) -> Option<Reason> {
         let is_tight = self.utilization()? > TARGET * (1.0 + EPSILON);
-        (is_tight && self.assumed_rates.is_empty()).then_some(Reservation::NoHeadroom)
+        (is_tight && self.assumed_rates.is_empty()).then_some(Reason::NoHeadroom)
     }
 
     /// The busiest consumer's share of its capacity: at the end of the lag model, or else with the recommended partition count.
@@ -325,16 +260,14 @@ impl Report {
         )
     }
 
-    fn about_assignment(&self) -> Option<Reservation> {
-        let group = &self.consumers;
+    fn about_assignment(&self) -> Option<Reason> {
         let is_checked =
             self.verdict.checks().iter().any(|check| check.id == CheckKind::Consumers && check.is_required)
                 && self.records.as_ref().is_none_or(|records| records.store == Store::Consumer);
-        let is_split = group.split.is_some() || group.co_located_partitions < group.common_partitions;
-        (is_checked && is_split).then_some(Reservation::SplitElsewhere)
+        (is_checked && self.consumers.splits_partitions()).then_some(Reason::SplitElsewhere)
     }
 
-    fn about_spread_records(&self) -> Option<Reservation> {
+    fn about_spread_records(&self) -> Option<Reason> {
         let (group, [_, most]) = (&self.consumers, self.consumers.partitions_each);
         let may_spread = self.load.a.spread_weight + self.load.b.spread_weight > 0.0
             || self
@@ -344,10 +277,10 @@ impl Report {
         let mut counts = self.topics.iter().map(|row| row.partitions).chain([self.settings.b.partitions]);
         let are_shared_equally =
             counts.all(|count| count == self.settings.a.partitions) && most <= group.partitions.div_ceil(group.members);
-        (may_spread && group.members > 1 && !are_shared_equally).then_some(Reservation::UncountedRecords)
+        (may_spread && group.members > 1 && !are_shared_equally).then_some(Reason::UncountedRecords)
     }
 
-    fn about_balance(&self) -> Option<Reservation> {
+    fn about_balance(&self) -> Option<Reason> {
         let (group, load) = (&self.consumers, &self.load.a);
         let fair_partitions = f64::from(group.partitions) / f64::from(group.members);
         // Some consumers must take the remainder of the partitions.
@@ -355,7 +288,7 @@ impl Report {
         let busiest = group.charted_rows.iter().find(|row| Some(row.member) == group.busiest)?;
         let fair_share = allowed(busiest.partitions) / f64::from(group.partitions);
         is_somewhat_uneven(busiest.share? / fair_share, weight(load.total) * fair_share, load.traits.dispersion)
-            .then_some(Reservation::UnevenConsumers)
+            .then_some(Reason::UnevenConsumers)
     }
 
     fn has_observed_problem(&self) -> bool {
@@ -365,20 +298,20 @@ impl Report {
         })
     }
 
-    fn about_spare_consumers(&self) -> Option<Reservation> {
+    fn about_spare_consumers(&self) -> Option<Reason> {
         let plan = self.plan.as_ref().filter(|_| !self.settings.is_share_group())?;
         let spare = plan.recommended.consumers.saturating_sub(plan.recommended.count);
-        (spare > 0).then_some(Reservation::SpareConsumers(plan.of, spare))
+        (spare > 0).then_some(Reason::SpareConsumers(spare))
     }
 
-    fn about_capacity(&self) -> Option<Reservation> {
+    fn about_capacity(&self) -> Option<Reason> {
         let plan = self.plan.as_ref()?;
-        (plan.capacity_share.is_some() && !self.is_single()).then_some(Reservation::OneTopic(plan.of))
+        (plan.capacity_share.is_some() && !self.is_single()).then_some(Reason::OneTopic(plan.of))
     }
 
-    fn about_plan(&self) -> Option<Reservation> {
+    fn about_plan(&self) -> Option<Reason> {
         let is_for_group = self.plan.as_ref()?.recommended.consumers == self.consumers.members;
-        (is_for_group && self.pending.contains(&Setting::Consumers)).then_some(Reservation::AssumedGroup)
+        (is_for_group && self.pending.contains(&Setting::Consumers)).then_some(Reason::AssumedGroup)
     }
 }
 
@@ -389,16 +322,16 @@ impl Overall<'_> {
     }
 
     /// The first reservation about this load, if no partition is hot.
-    fn reservation(self, topic: TopicId) -> Option<Reservation> {
+    fn reservation(self, topic: TopicId) -> Option<Reason> {
         // Otherwise the keys decide nothing.
         let skew = self.max_over_mean.filter(|_| self.keys > 0 && self.fair_share < 1.0)?;
         if self.traits.has_time_keys {
-            Some(Reservation::KeyedByTime(topic))
+            Some(Reason::KeyedByTime(topic))
         } else if self.traits.keyless_share >= KEYLESS || (self.seen_null_keys.is_some() && skew >= HOT) {
-            Some(Reservation::MostlyKeyless(topic))
+            Some(Reason::MostlyKeyless(topic))
         } else {
             is_somewhat_uneven(skew, self.all_weight() * self.fair_share, self.traits.dispersion)
-                .then_some(Reservation::UnevenPartitions(topic))
+                .then_some(Reason::UnevenPartitions(topic))
         }
     }
 }

@@ -21,7 +21,7 @@ pub(super) fn explanation(voice: &Voice) -> Option<Text> {
     if voice.panel != report.panel()
         || !report.has_all_clear()
         || !is_needed
-        || report.reservation(voice.panel).is_some()
+        || report.leading_reason(voice.panel).is_some()
     {
         return None;
     }

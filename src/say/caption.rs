@@ -7,7 +7,6 @@ use super::{
     LegendEntry, SaidChart, Text, Voice, key_names,
     legend::{Legend, Swatch},
     panel::chart_area_text,
-    sign,
 };
 use crate::{report::simple_chart::SimpleChart, scenario::Panel};
 
@@ -54,8 +53,8 @@ impl SaidCaption {
         };
         let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
         let yours = yours::sentence(voice);
-        let your_sign = yours.as_ref().map_or("", |_| yours::sign(voice).id());
-        let (line, sign) = (line::result(voice), sign::of_result(voice).id());
+        let your_sign = yours.as_ref().map_or("", |_| yours::sign(voice));
+        let (line, sign) = (line::result(voice), voice.report.result(voice.panel).glyph());
         Self { yours: yours.unwrap_or_default(), your_sign, line, sign, chart, legend, marks }
     }
 

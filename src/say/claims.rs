@@ -3,10 +3,11 @@
 use alloc::vec::Vec;
 
 pub use super::fix::promise::Promise;
-use super::{Voice, Words, caption::SaidCaption, fix::promise::promises, key_cards::KeyCard, sign};
+use super::{Voice, Words, caption::SaidCaption, fix::promise::promises, key_cards::KeyCard};
 use crate::{
-    report::{Fix, MAX_ROWS, Options, Report, attempt, fix::Risk, load::traits::Order, panel, signed::Sign},
+    report::{Fix, MAX_ROWS, Options, Report, attempt, fix::Risk, load::traits::Order, panel},
     scenario::{Scenario, TopicId},
+    tone::Tone,
 };
 
 #[expect(clippy::struct_excessive_bools, reason = "independent claims")]
@@ -46,20 +47,21 @@ impl Claims {
         scenario.take_as_given(true);
         let report = attempt(&scenario, &[], &Options::open_panel(MAX_ROWS), usize::MAX)?;
         let voice = Voice::new(&report, words).conditional();
-        let is_headline_blue = |key| sign::of_headline(&voice, key) == Sign::Clear;
-        let is_blue = sign::of_result(&voice) == Sign::Clear || is_headline_blue(None);
+        let is_headline_blue = |key| report.answer_about(key).tone == Tone::Good;
+        let tone = report.result(report.panel()).tone;
+        let is_blue = tone == Tone::Good || is_headline_blue(None);
         let has_blue_key = report.keys.rows.iter().take(10).any(|key| is_headline_blue(Some(key.id)));
         let mut ordered = Vec::new();
         for topic in voice.topics() {
             ordered.extend((topic.load.traits.order == Order::PerKey).then_some(topic.id));
         }
         let cards = report.load.candidates.iter().zip(KeyCard::all(&voice)).map(|(candidate, card)| CardClaims {
-            is_blue: card.sign == Sign::Clear.id(),
-            is_orange: card.sign == Sign::Problem.id(),
+            is_blue: card.sign == Tone::Good.glyph(),
+            is_orange: card.sign == Tone::Problem.glyph(),
             is_ordered: candidate.load.traits.order == Order::PerKey,
             is_unsalted: card.note == voice.message("candidates.card.unsalted").plain(),
         });
-        let is_yours_blue = SaidCaption::of(&voice).your_sign == Sign::Clear.id();
+        let is_yours_blue = SaidCaption::of(&voice).your_sign == Tone::Good.glyph();
         let fixes = panel::offered(&report).into_iter().map(|fix| FixClaims {
             fix: fix.clone(),
             promises: promises(&voice, fix),
@@ -70,7 +72,7 @@ impl Claims {
                 .any(|risk| matches!(risk, Risk::SaltOrder | Risk::KeyOrder | Risk::OldRecords)),
         });
         let (cards, fixes) = (cards.collect(), fixes.collect());
-        let is_orange = matches!(sign::of_result(&voice), Sign::Problem | Sign::Mismatch);
+        let is_orange = tone == Tone::Problem;
         Some(Self { report, is_blue, is_orange, has_blue_key, is_yours_blue, ordered, cards, fixes })
     }
 }

@@ -30,6 +30,7 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
             let is_about_one = voice.panel == Panel::Records || voice.report.settings.pin.is_some();
             sentence.rest = if is_about_one { Text::join([sentence.rest, deciding]) } else { deciding };
         }
+        sentence.lead = assuming(voice, &unchecked_clients(voice), sentence.lead);
         // The sentence of settings would state an assumed value as a fact.
         let states_assumption = assumed::dependencies(voice).iter().any(|one| is_count(one.setting));
         return if states_assumption { sentence.with_settings(Text::default()) } else { sentence };
@@ -38,6 +39,16 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
     let describes_key = voice.report.settings.pin.is_some() || headline::only_key(voice).is_some();
     let explanation = explanation(voice, &conditions).filter(|_| !describes_key && !yields_to_records(voice));
     Sentence::new(under(voice, condition(voice, &conditions), &lead), explanation.unwrap_or(rest))
+}
+
+/// The assumed clients of an all-clear without keys, which has no chart or number to show what it rests on.
+pub(super) fn unchecked_clients(voice: &Voice) -> Vec<Dependency> {
+    let report = voice.report;
+    if !(report.has_only_settings() && report.has_all_clear() && report.answer.tone == Tone::Good) {
+        return Vec::new();
+    }
+    let clients = report.pending.iter().filter(|setting| matches!(setting, Setting::Client(_)));
+    clients.map(|client| Need::Verdict.of(*client)).collect()
 }
 
 /// The assumed values that the headline names. The small print has the others.
@@ -88,7 +99,7 @@ fn has_result(voice: &Voice) -> bool {
     let lacks_keys = [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&answer);
     // These two give numbers even without a verdict.
     let has_numbers = matches!(voice.panel, Panel::Alignment | Panel::Plan) && !lacks_keys;
-    !super::panel::asks_for_input(voice) && (answer.tone != Tone::Undecided || has_numbers)
+    !super::panel::asks_for_input(voice) && (answer.severity != Tone::Undecided || has_numbers)
 }
 
 /// Whether the headline already starts with a condition of its own.
@@ -129,7 +140,7 @@ pub(super) fn explanation(voice: &Voice, conditions: &[Dependency]) -> Option<Te
         let is_due_to_counts = compares_topics && counts_differ(report) && !report.has_three_or_more_topics();
         return is_due_to_counts.then(|| voice.message_with("if.countsDiffer", &values![a = a, b = b]));
     };
-    let is_all_clear = panel::computed_answer(report, voice.panel).tone == Tone::Good;
+    let is_all_clear = panel::computed_answer(report, voice.panel).severity == Tone::Good;
     if !(compares_topics || (is_all_clear && voice.panel == Panel::Consumers)) {
         return None;
     }

@@ -46,17 +46,18 @@ impl Voice<'_> {
         self.figure_above(picture, &self.sentence().lead)
     }
 
-    /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption. Without a picture, Trace has a table.
+    /// Like [`compact_figure`](Self::compact_figure), with a short result line as its caption. Without a picture, Trace and Producer have a table.
     pub fn captioned_figure(&self, picture: &str) -> String {
         let steps = self.steps_table().filter(|_| picture.is_empty());
         self.figure_above(steps.as_deref().unwrap_or(picture), &SaidCaption::of(self).text())
     }
 
-    /// The table that stands in for the drawing of Trace.
+    /// The table that replaces the drawing of Trace, or the chart that Producer lacks.
     pub(crate) fn steps_table(&self) -> Option<String> {
         let id = match self.tables() {
             [.., "trace-states"] => "trace-states",
             ["trace"] => "trace-route",
+            ["producer", ..] => "producer",
             _ => return None,
         };
         Some(self.html_table(&self.table(id)?))

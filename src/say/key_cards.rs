@@ -4,9 +4,9 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{Voice, panel::load::candidates, reservation};
-use crate::report::{
-    load::{KeyCandidate, traits::Order},
-    signed::Sign,
+use crate::{
+    report::load::{KeyCandidate, traits::Order},
+    tone::Tone,
 };
 
 #[derive(Serialize)]
@@ -26,11 +26,11 @@ impl KeyCard {
 
     fn of(voice: &Voice, candidate: &KeyCandidate) -> Self {
         let (load, reservation) = (candidate.load.all_traffic(), voice.report.reservation_about_column(candidate));
-        let sign = match (candidate.has_hot_partition(), reservation) {
-            (None, _) => Sign::Undecided,
-            (Some(_), Some(_)) => Sign::Reserved,
-            (Some(true), None) => Sign::Problem,
-            (Some(false), None) => Sign::Clear,
+        let tone = match (candidate.has_hot_partition(), reservation) {
+            (None, _) => Tone::Undecided,
+            (Some(_), Some(_)) => Tone::Risk,
+            (Some(true), None) => Tone::Problem,
+            (Some(false), None) => Tone::Good,
         };
         let values =
             values![ratio = voice.words.ratio(load.max_over_mean), column = candidates::name(voice, candidate)];
@@ -47,6 +47,6 @@ impl KeyCard {
             Order::Unknown => String::new(),
         };
         let result = result.or_else(|| load.max_over_mean.map(|_| say("candidates.skew"))).unwrap_or_default();
-        Self { sign: sign.id(), result, note }
+        Self { sign: tone.glyph(), result, note }
     }
 }

@@ -22,12 +22,22 @@ impl Voice<'_> {
     /// ```
     #[doc(hidden)]
     pub fn markdown(&self, fix: &str, table: Option<&SaidTable>) -> String {
-        let mut blocks = Vec::from([headline_block(self)]);
-        let diagnoses_cluster_output = self.report.observations().is_some();
+        self.document(headline_block(self, &self.sentence()), self, fix, table)
+    }
+
+    /// The same for the preview of a fix: its headline, and the topics of `after`, which has the fix applied.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn preview_markdown(&self, after: &Self, fix: &str, table: Option<&SaidTable>) -> String {
+        self.document(headline_block(after, &self.preview(after.report, fix)), after, fix, table)
+    }
+
+    fn document(&self, headline: String, shown: &Self, fix: &str, table: Option<&SaidTable>) -> String {
+        let mut blocks = Vec::from([headline]);
+        let diagnoses_cluster_output = shown.report.observations().is_some();
         if diagnoses_cluster_output {
-            blocks.extend(findings_block(self));
-        } else if self.report.panel() != Panel::Redis {
-            blocks.extend(topic_blocks(self));
+            blocks.extend(findings_block(shown));
+        } else if shown.report.panel() != Panel::Redis {
+            blocks.extend(topic_blocks(shown));
         }
         let verdict = self.verdict();
         let safest_first = verdict.ranked();
@@ -62,9 +72,8 @@ impl SaidTable {
 }
 
 /// The result in bold, followed by its explanation and assumptions.
-fn headline_block(voice: &Voice) -> String {
-    let sentence = voice.sentence();
-    let settings = if shows_settings(voice, &sentence) { sentence.printed_settings() } else { Text::default() };
+fn headline_block(voice: &Voice, sentence: &Sentence) -> String {
+    let settings = if shows_settings(voice, sentence) { sentence.printed_settings() } else { Text::default() };
     let result = inline(&sentence.lead, Context::Paragraph);
     let details =
         inline(&Text::join([settings, sentence.printed_explanation(), voice.assumptions()]), Context::Paragraph);
@@ -89,12 +98,20 @@ fn findings_block(voice: &Voice) -> Option<String> {
 
 /// A list of the compared topics' producers and, with three or more topics, the table of all.
 fn topic_blocks(voice: &Voice) -> Vec<String> {
-    let items: Vec<_> = voice.topics().map(|topic| format!("- {}", escaped(&said::topic(voice, topic).line))).collect();
+    let lines = voice.topics().map(|topic| said::topic(voice, topic).line).chain(rates(voice));
+    let items: Vec<_> = lines.map(|line| format!("- {}", escaped(&line))).collect();
     let mut blocks = Vec::from([items.join("\n")]);
     if let Some(overview) = voice.table("topics").filter(|table| !table.rows.is_empty()) {
         blocks.push(table_block(&overview));
     }
     blocks
+}
+
+/// The rate and the capacity of a plan, which the page has in controls.
+fn rates(voice: &Voice) -> Option<String> {
+    let plan = voice.report.plan.as_ref()?;
+    let [rate, capacity] = [plan.rate?, plan.capacity?].map(|rate| voice.words.weight(rate));
+    Some(voice.message_with("plan.rates", &values![rate = rate, capacity = capacity]).plain())
 }
 
 /// A fix's title and caveats. A command follows in a code block; a sentence of instructions is part of the paragraph.

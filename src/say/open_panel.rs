@@ -23,7 +23,11 @@ use super::{
     table::{Table, TableBuilder},
 };
 use crate::{
-    report::{self, Answer, Pick, Report, plan::PlanReport},
+    report::{
+        self, Answer, Pick, Report,
+        panel::plan::{tried_count, tries_too_little},
+        plan::PlanReport,
+    },
     scenario::Panel,
     tone::Tone,
 };
@@ -79,7 +83,7 @@ impl Voice<'_> {
                 regardless.or_else(|| Some(self.message_with("assumed.noFix", &values![question = question]).plain()))
             }
             Purpose::Confirm => None,
-            _ => (text.advice)(self).filter(|_| fixes.is_empty()),
+            _ => reservation::advice(self).or_else(|| (text.advice)(self)).filter(|_| fixes.is_empty()),
         };
         advice =
             advice.into_iter().chain(super::fix::salt::withheld(self)).reduce(|first, note| [first, note].join(" "));
@@ -109,7 +113,7 @@ impl Voice<'_> {
         let checks = if answer == Answer::UNCONFIRMED { Vec::new() } else { (text.checks)(self) };
         SaidVerdict {
             id: answer.id,
-            tone: if self.report.has_open_all_clear() { Tone::Undecided } else { answer.tone },
+            tone: self.report.answer.tone,
             lights: checks,
             fixes,
             heading,
@@ -326,6 +330,12 @@ impl Voice<'_> {
         ])
     }
 
+    /// One sentence with the assumed values that the result depends on; empty if there are none.
+    #[doc(hidden)]
+    pub fn assumed_values(&self) -> Text {
+        assumed::all(self)
+    }
+
     /// All localized text of the [open panel](crate::scenario::Panel), except the content of its tables, which [`table`](Self::table)
     /// returns.
     ///
@@ -398,9 +408,9 @@ fn fixes_or_next_step(voice: &Voice) -> (Vec<SaidFix>, Purpose) {
         let others = fixes.into_iter().filter(|fix| fix.id == panel::redis::MEASURE_STEP);
         return (others.chain(step).collect(), Purpose::Confirm);
     }
-    let tries_count = |plan: &PlanReport| report::panel::plan::tried_count(plan).is_some();
+    let tries_count = |plan: &PlanReport| tried_count(plan).is_some() && !tries_too_little(plan);
     let only_measures = fixes.iter().any(|fix| [panel::redis::MEASURE_STEP, "offsets"].contains(&&*fix.id));
-    let purpose = if only_measures || answer.tone == Tone::Undecided || diagnoses_cluster_output(voice) {
+    let purpose = if only_measures || answer.severity == Tone::Undecided || diagnoses_cluster_output(voice) {
         Purpose::NextStep
     } else if voice.panel == Panel::Change || voice.report.plan.as_deref().is_some_and(tries_count) {
         Purpose::WhatIf

@@ -24,7 +24,6 @@ use crate::{
         is_computed,
         kind::{CheckKind, VerdictKind},
         panel::mapping::{MappingAnswer, depends_on_deserializer, mismatched_traffic, missed_with_same_hash},
-        signed::Signed,
     },
     scenario::TopicId,
 };
@@ -362,20 +361,21 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
     let Report { answer, settings, verdict, .. } = voice.report;
     // `TopicsDiffer` means that A and B are co-partitioned, but a further topic is not. The verdict says so in every panel, whereas
     // `answer` says so only if that is the open panel's result.
-    let problem_is_in_other_topics = *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::TopicsDiffer)).answer;
+    let problem_is_in_other_topics = answer.is(MappingAnswer::Verdict(VerdictKind::TopicsDiffer));
     if problem_is_in_other_topics {
         // "Select the topics that differ as A and B …"
         return Some(voice.plain_message("advice.topics-differ"));
     }
-    if *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::AlignedByLuck)).answer && has_unused_salt(voice) {
+    if answer.is(MappingAnswer::Verdict(VerdictKind::AlignedByLuck)) && has_unused_salt(voice) {
         return Some(voice.plain_message("fix.removeSalt"));
     }
-    if voice.report.has_only_settings() && *answer == Signed::from(MappingAnswer::Verdict(VerdictKind::Aligned)).answer
-    {
-        return Some(voice.message_with("advice.aligned", &values![command = sample("TOPIC", None)]).plain());
+    if voice.report.has_only_settings() && answer.is(MappingAnswer::Verdict(VerdictKind::Aligned)) {
+        let id =
+            if super::conditional::unchecked_clients(voice).is_empty() { "advice.aligned" } else { "advice.clients" };
+        return Some(voice.message_with(id, &values![command = sample("TOPIC", None)]).plain());
     }
     let has_failed_check = verdict.failed().next().is_some();
-    if !answer.is_problem() || !has_failed_check || voice.report.doubts_problem(voice.panel) {
+    if !answer.is_problem_of_pair() || !has_failed_check || voice.report.doubts_problem(voice.panel) {
         return None;
     }
     let only_assignment_fails = failed_conditions(voice).is_empty();

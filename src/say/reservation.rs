@@ -1,56 +1,46 @@
-//! Puts a [`Reservation`] at the start of a result's text.
+//! Puts the [`Reason`] for a result's tone at the start of its text.
 
-use alloc::{format, string::ToString};
+use alloc::{
+    format,
+    string::{String, ToString},
+};
 
 use super::{
     Sentence, Text, Voice, conditional, fields, names,
     panel::{asks_for_input, headline_text, load},
 };
 use crate::{
-    report::{self, Report, fix::group::library_without_assignor, load::traits::Order, reservation::Reservation},
+    report::{self, Reason, Report, fix::group::library_without_assignor, load::traits::Order},
     scenario::{Join, Panel, TopicId},
     tone::Tone,
 };
 
 /// Its name, for a card, a table or a preview.
-pub(super) fn label(voice: &Voice, reservation: Reservation) -> Text {
+pub(super) fn label(voice: &Voice, reservation: Reason) -> Text {
     voice.message(match reservation {
-        Reservation::KeyedByTime(_) => "reserved.time",
-        Reservation::MostlyKeyless(_) => "reserved.keyless",
-        Reservation::UnevenPartitions(_) | Reservation::UnevenConsumers | Reservation::DoubledPartitions(_) => {
-            "reserved.uneven"
-        }
-        Reservation::NoHeadroom => "reserved.headroom",
-        Reservation::OverCapacity => "reserved.overCapacity",
-        Reservation::MissingKeys(_)
-        | Reservation::NotNeeded
-        | Reservation::NotReplayed
-        | Reservation::NoTimeout
-        | Reservation::UnorderedTable
-        | Reservation::OtherDefault
-        | Reservation::SkippedKeys
-        | Reservation::RejectedRows
-        | Reservation::UncheckedTopic(_)
-        | Reservation::UncountedRecords
-        | Reservation::MissingAssignor
-        | Reservation::ObservedProblem
-        | Reservation::OtherHotKeys => "reserved.partly",
-        Reservation::NullKeys if voice.report.settings.join == Join::Global => "reserved.nulls.may",
-        Reservation::NullKeys => "reserved.nulls",
-        Reservation::SaltedJoin | Reservation::SaltedLookup => "reserved.salted",
-        Reservation::SplitElsewhere => "reserved.split",
-        Reservation::ByChance => "reserved.chance",
-        Reservation::AssumedGroup => "reserved.group",
-        Reservation::SpareConsumers(..) => "reserved.spare",
-        Reservation::OneTopic(_) => "reserved.oneTopic",
-        Reservation::OneSlotForAllIds => "reserved.oneSlot",
+        Reason::KeyedByTime(_) => "reserved.time",
+        Reason::MostlyKeyless(_) => "reserved.keyless",
+        Reason::UnevenPartitions(_) | Reason::UnevenConsumers | Reason::DoubledPartitions(_) => "reserved.uneven",
+        Reason::NoHeadroom => "reserved.headroom",
+        Reason::OverCapacity => "reserved.overCapacity",
+        Reason::NullKeys if voice.report.settings.join == Join::Global => "reserved.nulls.may",
+        Reason::NullKeys => "reserved.nulls",
+        Reason::SaltedJoin | Reason::SaltedLookup => "reserved.salted",
+        Reason::SplitElsewhere => "reserved.split",
+        Reason::ByChance => "reserved.chance",
+        Reason::AssumedGroup => "reserved.group",
+        Reason::SpareConsumers(..) => "reserved.spare",
+        Reason::OneTopic(_) => "reserved.oneTopic",
+        Reason::OneSlotForAllIds => "reserved.oneSlot",
+        Reason::CollidingName => "reserved.collision",
+        _ => "reserved.partly",
     })
 }
 
 /// The panel's headline, led by its reservation if it has one.
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let (report, plain) = (voice.report, (headline_text(voice).headline)(voice));
-    let Some(reservation) = report.reservation(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
+    let Some(reservation) = report.leading_reason(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
     let about_pin = report.settings.pin.map(|_| plain.rest.clone());
     let counts = plain.counts.clone();
     let (lead, rest) = explain(voice, reservation, plain);
@@ -58,7 +48,7 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
 }
 
 /// The lead and the explanation that replace those of the `plain` headline.
-fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, Text) {
+fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) {
     let report = voice.report;
     let about = |id, topic, share: Option<f64>| {
         let values =
@@ -67,107 +57,133 @@ fn explain(voice: &Voice, reservation: Reservation, plain: Sentence) -> (Text, T
     };
     let both = |lead, rest| (voice.message(lead), voice.message(rest));
     match reservation {
-        Reservation::MissingKeys(keys) => {
+        Reason::MissingKeys(keys) => {
             (voice.message_with("reserved.missing.lead", &values![n = keys]), voice.message("reserved.missing.rest"))
         }
-        Reservation::NotNeeded if report.settings.join == Join::Global => {
+        Reason::NotNeeded if report.settings.join == Join::Global => {
             both("reserved.global.lead", "reserved.notNeeded.rest")
         }
-        Reservation::NotNeeded => both("reserved.foreignKey.lead", "reserved.notNeeded.rest"),
-        Reservation::NotReplayed => both("reserved.notReplayed.lead", "reserved.notReplayed.rest"),
-        Reservation::NoTimeout => both("reserved.timeout.lead", "reserved.timeout.rest"),
-        Reservation::OverCapacity => over_capacity(voice, plain.lead),
-        Reservation::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
-        Reservation::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
-        Reservation::DoubledPartitions(n) => {
+        Reason::NotNeeded => both("reserved.foreignKey.lead", "reserved.notNeeded.rest"),
+        Reason::NotReplayed => both("reserved.notReplayed.lead", "reserved.notReplayed.rest"),
+        Reason::NoTimeout => both("reserved.timeout.lead", "reserved.timeout.rest"),
+        Reason::OverCapacity => over_capacity(voice, plain),
+        Reason::CollidingName => collision(voice).unwrap_or_default(),
+        Reason::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
+        Reason::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
+        Reason::DoubledPartitions(n) => {
             (voice.count_if_any("reserved.doubled", n), Text::join([plain.lead, plain.rest]))
         }
-        Reservation::OtherDefault => other_default(voice),
-        Reservation::NoHeadroom => {
+        Reason::OtherDefault => other_default(voice),
+        Reason::NoHeadroom => {
             let values = values![share = voice.percent(report.utilization())];
             (voice.message_with("reserved.headroom.lead", &values), Text::join([plain.lead, plain.rest]))
         }
-        Reservation::KeyedByTime(topic) => {
+        Reason::KeyedByTime(topic) => {
             let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
             let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
             (about("reserved.time.lead", topic, None), voice.message(rest))
         }
-        Reservation::MostlyKeyless(topic) => {
+        Reason::MostlyKeyless(topic) => {
             let traits = report.load.topic(topic).traits;
             let has_blank_cells = traits.hashes_empty_key && report.settings.topic(topic).null_share == 0;
             let rest = load::clustered_null_keys(voice, topic)
                 .unwrap_or_else(|| if has_blank_cells { voice.message("reserved.keyless.rest") } else { plain.lead });
             (about("reserved.keyless.lead", topic, Some(traits.keyless_share)), rest)
         }
-        Reservation::UnevenPartitions(topic) => {
+        Reason::UnevenPartitions(topic) => {
             (about("reserved.uneven.lead", topic, report.load.topic(topic).busiest_share), plain.rest)
         }
-        Reservation::UnevenConsumers => {
+        Reason::UnevenConsumers => {
             let group = &report.consumers;
             let values =
                 values![n = group.busiest.unwrap_or(0).to_string(), share = voice.percent(group.busiest_share)];
             (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
         }
-        Reservation::SkippedKeys => {
+        Reason::SkippedKeys => {
             let rest = if report.answer.is_problem() { voice.message("reserved.skipped.uneven") } else { plain.lead };
             (voice.count_if_any("reserved.skipped", report.keys.skipped_keys), rest)
         }
-        Reservation::RejectedRows => {
-            let is_measured = report.answer.tone == Tone::Good;
+        Reason::RejectedRows => {
+            let is_measured = report.answer.severity == Tone::Good;
             (voice.message("reserved.rejected"), if is_measured { plain.lead } else { plain.rest })
         }
-        Reservation::NullKeys => {
+        Reason::NullKeys => {
             let may_look_up = report.settings.join == Join::Global;
             let lead = if may_look_up { "reserved.nulls.global" } else { "reserved.nulls.lead" };
             (voice.message(lead), Text::join([null_keys(voice), plain.lead]))
         }
-        Reservation::MissingAssignor => {
+        Reason::MissingAssignor => {
             let values = values![library = library_without_assignor(&report.settings).unwrap_or_default()];
             (
                 voice.message_with("reserved.assignor.lead", &values),
                 voice.message_with("reserved.assignor.rest", &values),
             )
         }
-        Reservation::UncheckedTopic(topic) => {
+        Reason::UncheckedTopic(topic) => {
             let name = voice.shorten(report.topic_summary(topic).name);
             (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
         }
-        Reservation::UncountedRecords => both("reserved.uncounted", "reserved.uncounted.rest"),
-        Reservation::SaltedJoin => {
+        Reason::UncountedRecords => both("reserved.uncounted", "reserved.uncounted.rest"),
+        Reason::SaltedJoin => {
             let is_unused = report.settings.a.salted == "hot" && report.keys.distinct > 0 && !report.has_salted_keys();
             let rest = if is_unused { "reserved.salted.unused" } else { "caveat.salt" };
             (voice.message("reserved.salted.lead"), voice.message(rest))
         }
-        Reservation::SplitElsewhere => both("reserved.split.lead", "reserved.split.rest"),
-        Reservation::ObservedProblem => (
+        Reason::SplitElsewhere => both("reserved.split.lead", "reserved.split.rest"),
+        Reason::ObservedProblem => (
             voice.message("reserved.observed.lead"),
             conditional::under(voice, voice.message("reserved.observed.rest"), &plain.lead),
         ),
-        Reservation::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
-        Reservation::OneSlotForAllIds => (one_slot_for_all_ids(voice), Text::join([plain.lead, plain.rest])),
-        Reservation::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
-        Reservation::SpareConsumers(topic, n) => {
+        Reason::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
+        Reason::OneSlotForAllIds => (one_slot_for_all_ids(voice), Text::join([plain.lead, plain.rest])),
+        Reason::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
+        Reason::SpareConsumers(n) => {
+            let topic = report.plan.as_ref().map_or(TopicId::A, |plan| plan.of);
             let values = values![n = n, topic = voice.topic_name(report.settings.topic(topic))];
             (voice.plural_message("reserved.spare.lead", &values, n), Text::join([plain.lead, plain.rest]))
         }
-        Reservation::OneTopic(topic) => {
+        Reason::OneTopic(topic) => {
             let values = values![topic = voice.topic_name(report.settings.topic(topic))];
             (conditional::under(voice, voice.message_with("reserved.oneTopic.lead", &values), &plain.lead), plain.rest)
         }
-        Reservation::AssumedGroup => {
+        Reason::AssumedGroup => {
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
             (conditional::under(voice, group, &plain.lead), plain.rest)
         }
+        // The panel's own headline states the others.
+        _ => (plain.lead, plain.rest),
     }
 }
 
-/// The overload, the balance, and the way to a group that is large enough.
-fn over_capacity(voice: &Voice, balance: Text) -> (Text, Text) {
+/// What to do about a problem that no fix removes.
+pub(super) fn advice(voice: &Voice) -> Option<String> {
+    let is_shown = voice.report.answer.tone == Tone::Problem;
+    Some(voice.plain_message(match voice.report.answer.reason.filter(|_| is_shown)? {
+        Reason::NullKeys => "advice.nullKeys",
+        Reason::OverCapacity if voice.panel == Panel::Consumers => "advice.overCapacity",
+        _ => return None,
+    }))
+}
+
+/// The overload, and then the plan, or the balance and the way to a plan.
+fn over_capacity(voice: &Voice, plain: Sentence) -> (Text, Text) {
+    if let Some(plan) = voice.report.plan.as_deref().filter(|_| voice.panel == Panel::Plan) {
+        let values = values![ratio = voice.words.ratio(report::panel::plan::current_utilization(plan))];
+        return (voice.message_with("reserved.overCapacity.now", &values), Text::join([plain.lead, plain.rest]));
+    }
     let values = values![ratio = voice.words.ratio(voice.report.group_doubts.utilization)];
     let label = voice.plain_message("reserved.overCapacity.plan");
     let to_plan =
         if voice.is_in_page { fields::button("panel", Panel::Plan.id(), label) } else { format!("{label}.").into() };
-    (voice.message_with("reserved.overCapacity.lead", &values), Text::join([balance, to_plan]))
+    (voice.message_with("reserved.overCapacity.lead", &values), Text::join([plain.lead, to_plan]))
+}
+
+/// The number of keys whose new name is taken, and one of them.
+fn collision(voice: &Voice) -> Option<(Text, Text)> {
+    let tagging = voice.report.redis.tagging.as_ref()?;
+    let [key, name] = tagging.rename.first_collision()?.map(|name| voice.short_key(Some(&report::label(&name))));
+    let rest = voice.message_with("groups.collisions.rest", &values![key = key, name = name]);
+    Some((voice.count_if_any("groups.collisions", tagging.collisions), rest))
 }
 
 /// The library's default assignor, and the assumed one.
@@ -193,10 +209,12 @@ fn null_keys(voice: &Voice) -> Text {
 
 /// Starts the lead of a fix's preview with the reservation about its result, which `after` describes. A removed hot partition is first.
 pub(super) fn before_preview(before: &Report, after: &Voice, lead: Text) -> Text {
-    let Some(reservation) = after.report.reservation(after.panel) else { return lead };
+    // The preview's explanation names a problem.
+    let reservation = after.report.leading_reason(after.panel).filter(|_| after.report.problem(after.panel).is_none());
+    let Some(reservation) = reservation else { return lead };
     let was_hot = after.panel == Panel::Load && TopicId::PAIR.into_iter().any(|topic| before.is_skewed(topic));
     let mut label = label(after, reservation);
-    if was_hot && !after.report.answer.is_problem() && !matches!(reservation, Reservation::KeyedByTime(_)) {
+    if was_hot && !after.report.answer.is_problem() && !matches!(reservation, Reason::KeyedByTime(_)) {
         label = conditional::continued(after, after.message("reserved.noLongerHot"), " ", &label);
     }
     conditional::continued(after, label, ": ", &lead)
@@ -207,18 +225,22 @@ mod tests {
     use alloc::{format, string::String};
 
     use crate::{
-        report::{report, signed::Sign},
-        say::{Voice, Words, caption::SaidCaption, sign},
+        report::report,
+        say::{Voice, Words, caption::SaidCaption},
         scenario::{Lang, link},
     };
 
     /// The sign of the headline or of the pinned key, the headline, and the line of a figure.
-    fn answer(fields: &str) -> (Sign, String, String) {
+    fn answer(fields: &str) -> (&'static str, String, String) {
         let (mut scenario, issues) = link::read(&format!("v1:origin=own&topics=1&panel=load&{fields}"), None);
         scenario.take_as_given(true);
         let report = report(&scenario, issues);
         let voice = Voice::new(&report, &Words::of(Lang::En)).conditional();
-        (sign::of_headline(&voice, report.settings.pin), voice.sentence().plain(), SaidCaption::of(&voice).line.plain())
+        (
+            report.answer_about(report.settings.pin).glyph(),
+            voice.sentence().plain(),
+            SaidCaption::of(&voice).line.plain(),
+        )
     }
 
     #[test]
@@ -227,7 +249,7 @@ mod tests {
         assert!(answer(&format!("{salted}&topics=2")).1.starts_with("The keys match only until one is hot"));
         for other in ["b", "t3"] {
             let (sign, headline, _) = answer(&format!("{salted}&topics=3&t3=12&{other}.salt=8&{other}.salted=hot"));
-            assert!(sign == Sign::Mismatch && headline.contains("salt"), "{sign:?} {headline}");
+            assert!(sign == "off" && headline.contains("salt"), "{sign:?} {headline}");
         }
     }
 
@@ -243,8 +265,7 @@ mod tests {
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=mapping", "The join works only if"),
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=consumers", "The join works only if"),
             ("topics=2&b=6&join=keyed&rows=BBCA&a.salt=4&b.salt=4&panel=records", "The join works only if"),
-            ("topics=2&b=6&join=keyed&rows=BBCA&b.null=40&panel=mapping", "Records without a key miss"),
-            ("topics=2&b=6&join=keyed&rows=BBCA;!null&panel=consumers", "Records without a key miss"),
+            ("topics=2&b=6&join=keyed&rows=BBCA&b.null=1&panel=mapping", "Records without a key miss"),
             (
                 "topics=2&b=6&join=keyed&rows=x&a.client=kafkajs-2&b.client=kafkajs-2&panel=consumers",
                 "KafkaJS does not have",
@@ -263,11 +284,6 @@ mod tests {
             ("a=12&data=7168&rate=9000&capacity=1200&members=12&panel=lag", "The link lacks its 7,168 keys"),
             ("topics=2&a=24&b=3&join=global&patterns=sku-<1..800>&panel=consumers", "Every instance reads the whole"),
             ("topics=2&a=24&b=3&join=foreign-key&patterns=sku-<1..800>&panel=records", "Records does not replay"),
-            (
-                "a=12&patterns=k-<1..50000>&rate=20000&capacity=1000&members=4&panel=consumers",
-                "The busiest consumer gets 5.0",
-            ),
-            ("a=12&rows=&rate=20000&capacity=1000&members=4&panel=consumers", "The busiest consumer gets 5.00×"),
             ("panel=redis&rows=&redis.command=BLPOP%20jobs:high%20_", "The server rejects this command unless"),
             ("panel=redis&rows=&redis.command=BZMPOP%20_%201%20jobs%20MIN", "The server rejects this command unless"),
             ("topics=2&b=6&join=global&rows=acme,70;b,5&b.salt=4&panel=records", "The join works if the lookup drops"),
@@ -291,7 +307,7 @@ mod tests {
         ] {
             let (sign, headline, line) = answer(fields);
             assert!(
-                sign == Sign::Reserved && headline.starts_with(lead) && line.starts_with(lead),
+                sign == "luck" && headline.starts_with(lead) && line.starts_with(lead),
                 "{sign:?} {headline} / {line}"
             );
         }
@@ -329,7 +345,7 @@ mod tests {
             ("topics=2&a=2&b=2&join=keyed&rows=BBCA,71;TLKM,29&panel=mapping", "have matching partitions"),
         ] {
             let (sign, headline, _) = answer(fields);
-            assert!(sign == Sign::Clear && headline.contains(part), "{sign:?} {headline}");
+            assert!(sign == "on" && headline.contains(part), "{sign:?} {headline}");
         }
     }
 
@@ -349,14 +365,14 @@ mod tests {
     #[test]
     fn a_few_skipped_keys_leave_a_hot_key_orange() {
         let (sign, headline, _) = answer("a.format=long&rows=7,70;8,15;9,14;oops,1");
-        assert!(sign == Sign::Problem && headline.contains("Hot key: 7 has"), "{sign:?} {headline}");
+        assert!(sign == "hot" && headline.contains("Hot key: 7 has"), "{sign:?} {headline}");
     }
 
     #[test]
     fn a_key_that_matches_by_chance_says_so() {
         let key = |count: u32| answer(&format!("topics=2&b={count}&join=keyed&rows=BBCA;UNVR&pin=UNVR&panel=mapping"));
-        assert!(matches!(key(8), (Sign::Reserved, text, _) if text.contains("By chance, UNVR goes to partition 3")));
-        assert!(matches!(key(6), (Sign::Clear, text, _) if !text.contains("chance")));
+        assert!(matches!(key(8), ("luck", text, _) if text.contains("By chance, UNVR goes to partition 3")));
+        assert!(matches!(key(6), ("on", text, _) if !text.contains("chance")));
     }
 }
 

@@ -6,10 +6,9 @@ use super::{Text, Voice};
 use crate::{
     judge::topic::Fault,
     report::{
-        TopicSettings,
+        Answer, TopicSettings,
         evidence::{Coverage, Weighting},
         panel::producer,
-        signed::Signed,
     },
     scenario::{Panel, Setting},
 };
@@ -66,7 +65,7 @@ pub(super) fn caveats(voice: &Voice) -> Text {
         return Text::default();
     }
     let is_pinned = matches!(producer::fault(report), Some((Fault::Pinned(_) | Fault::EarlierCount(_), _)));
-    let headline_says_partial = report.answer == Signed::PARTIAL_SAMPLE.answer || is_pinned;
+    let headline_says_partial = report.answer == Answer::PARTIAL_SAMPLE || is_pinned;
     let mut sentences = Vec::new();
     for topic in voice.pair() {
         let Some(coverage) = report.coverage(topic.id) else { continue };

@@ -101,7 +101,8 @@ impl Table {
 
 impl Scenario {
     /// Whether the keys lack rows that the file reader rejected. The link field `rejected` keeps that once they are edited or shared.
-    pub(crate) fn has_rejected_rows(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_rejected_rows(&self) -> bool {
         let keys = self.literal_data();
         // Candidate columns come straight from the reader, and each has its own rejected rows.
         let is_linked = self.input.has_rejected_rows && self.drawn.is_none() && keys.others.tables.is_empty();

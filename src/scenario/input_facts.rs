@@ -25,7 +25,8 @@ impl Scenario {
     }
 
     /// Whether the link was written without its imported data.
-    pub(crate) const fn lacks_imported_data(&self) -> bool {
+    #[doc(hidden)]
+    pub const fn lacks_imported_data(&self) -> bool {
         self.input.imported.is_withheld
     }
 }

@@ -110,7 +110,8 @@ impl Scenario {
     }
 
     /// Whether the user has not given a value.
-    pub(crate) fn assumes(&self, setting: Setting) -> bool {
+    #[doc(hidden)]
+    pub fn assumes(&self, setting: Setting) -> bool {
         let has_default = match setting {
             Setting::Format(id) => self.topic(id).is_some_and(|topic| topic.format.id() == topic.client.writes().id()),
             Setting::Schema(id) => self.topic(id).is_some_and(|topic| topic.schema == DEFAULT_SCHEMA),
@@ -130,7 +131,8 @@ impl Scenario {
 
     /// Lets assumed values count as given, for a reader who sees them. It has no effect on a scenario that describes a real cluster.
     #[cfg(feature = "svg")]
-    pub(crate) fn take_as_given(&mut self, is_on: bool) {
+    #[doc(hidden)]
+    pub fn take_as_given(&mut self, is_on: bool) {
         let has_records = self.topics().any(|(id, _)| !self.records_of(id).is_empty());
         let describes_cluster = has_records || !self.observed.is_empty() || self.data.counted().is_some();
         self.is_as_given = is_on && !describes_cluster;

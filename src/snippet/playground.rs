@@ -7,7 +7,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{Options, Palette, States, one_rule_per_line, state, style};
 use crate::{
     report::{Report, redis::switch::SwitchPosition},
-    say::{Voice, Words, escape, figure::html as text_html, sign},
+    say::{Voice, Words, escape, figure::html as text_html},
     scenario::Panel,
 };
 
@@ -33,7 +33,7 @@ pub(crate) fn html(link: &str, full: &str, words: &Words) -> Result<String, Stri
          <p class=\"cp-legend\">{}<span>{}</span></p>\n<figcaption>{}</figcaption>\n</figure>\n",
         keys(report, words),
         tabs(report, words),
-        sign::of_headline(voice, None).id(),
+        report.answer.glyph(),
         text_html(&said.sentence.lead),
         text_html(&said.sentence.rest),
         counts(report, words),

@@ -8,14 +8,14 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 use super::{Language, View};
 use crate::{
     report::Pick,
-    say::{assumed, key_cards::KeyCard, sign, why::SaidWhy},
+    say::{assumed, key_cards::KeyCard, why::SaidWhy},
 };
 
 #[wasm_bindgen]
 impl View {
     /// The name of the sign before the headline; empty if there is none. `key` is the id of a key whose sentence leads instead.
-    pub fn sign(&self, language: &Language, key: Option<u32>) -> String {
-        sign::of_headline(&self.voice(language), key).id().into()
+    pub fn sign(&self, key: Option<u32>) -> String {
+        self.report.answer_about(key).glyph().into()
     }
 
     /// The result on the card of each candidate key column.

@@ -124,6 +124,19 @@ impl View {
         voice.markdown(fix, voice.first_table(TAKEN_ROWS).as_ref())
     }
 
+    /// The same for the preview of a fix. `after` has the fix applied.
+    #[wasm_bindgen(js_name = previewMarkdown)]
+    pub fn preview_markdown(&self, language: &Language, after: &Self, fix: &str) -> String {
+        let [before, after] = [self, after].map(|view| view.voice(language).with_whole_names());
+        before.preview_markdown(&after, fix, after.first_table(TAKEN_ROWS).as_ref())
+    }
+
+    /// The settings that the charts are drawn for, and which of them are assumed.
+    pub fn subject(&self, language: &Language) -> String {
+        let voice = self.voice(language);
+        [voice.subject(), voice.assumed_values().plain()].join(". ").trim_matches(['.', ' ']).into()
+    }
+
     /// Exports rows `from..to` of a table as CSV, with the header if `from` is 0. Returns `undefined` past the last row.
     ///
     /// The view must come from `Session.whole`. `for_sheets` escapes cells that a spreadsheet would treat as formulas.

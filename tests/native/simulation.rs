@@ -120,6 +120,11 @@ fn has_even_consumers(cluster: &Cluster) -> bool {
         && busiest(&loads) < UNEVEN * f64::from(partitions.div_ceil(held.len() as u32)) / f64::from(partitions)
 }
 
+fn is_overloaded(cluster: &Cluster) -> bool {
+    let rate = busiest(&cluster.consume(&["a"], |_| true).0) * f64::from(cluster.number("rate"));
+    rate > f64::from(cluster.number("capacity")) * (1.0 + ROUNDING)
+}
+
 fn check_load(tally: &mut Tally, cluster: &Cluster, claims: &Claims) {
     let load = &claims.report.load;
     tally.check(Claim::EvenLoad, claims.is_blue, cluster.topics().iter().all(|topic| is_even(cluster, topic)));
@@ -171,10 +176,7 @@ fn check_answer(tally: &mut Tally, cluster: &Cluster, panel: Panel, claims: &Cla
         Panel::Consumers => tally.check(Claim::EvenConsumers, is_blue, has_even_consumers(cluster)),
         Panel::Load => check_load(tally, cluster, claims),
         Panel::Change => tally.check(Claim::KeysStay, is_blue, partitions(cluster) == partitions(&resized())),
-        Panel::Plan | Panel::Lag => {
-            let rate = busiest(&cluster.consume(&["a"], |_| true).0) * f64::from(cluster.number("rate"));
-            tally.check(Claim::KeepsUp, is_blue, rate <= f64::from(cluster.number("capacity")) * (1.0 + ROUNDING));
-        }
+        Panel::Plan | Panel::Lag => tally.check(Claim::KeepsUp, is_blue, !is_overloaded(cluster)),
         Panel::Redis => {
             tally.check(Claim::OneSlot, is_blue, cluster.shares_slots());
             let yours = Row { cells: COLUMNS.map(|_| Some(YOURS.into())), weight: 1 };
@@ -273,6 +275,8 @@ fn sending_the_records_refutes_no_claim() {
         let always = [Panel::Mapping, Panel::Load, Panel::Consumers, Panel::Change, Panel::Records, Panel::Redis];
         let replay = Claims::about(case.scenario(Panel::Records), &words).unwrap().report.answer.id;
         for panel in always.into_iter().chain(in_turn) {
+            // An overload would leave few joins blue.
+            let case = if panel == Panel::Consumers { case.with(&[("rate", "100")]) } else { case.with(&[]) };
             let claims = Claims::about(case.scenario(panel), &words).unwrap();
             let context = format!("seed {seed}, {}, {} rows: {}", panel.id(), case.cluster.rows.len(), case.link());
             tally.context.clone_from(&context);

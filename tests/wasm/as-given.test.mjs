@@ -55,21 +55,30 @@ test('no headline, caption or preview about a list of keys starts with a conditi
           previews += 1;
           after.free();
         }
-        for (const text of texts) assert.doesNotMatch(plain(text), CONDITION, link);
+        // Without keys, an all-clear has nothing else that shows its clients.
+        const namesClients = link.includes('rows=&assumed') && verdict.tone === 'on';
+        for (const text of namesClients ? [] : texts) assert.doesNotMatch(plain(text), CONDITION, link);
       }
     });
   assert.ok(previews > 50);
 });
 
-test('the report for programs keeps its missing values, answer and fixes', () => {
+test('the report for programs is the one that is shown', () => {
   withView(`v1:origin=own&join=keyed&${FIVE}&${ASSUMED}`, (view) => {
-    const [released, shown] = [view.report(), view.shownReport()];
-    assert.deepEqual([released.missing, released.answer.id], [['a', 'b', 'a.client', 'b.client'], 'missing-value']);
-    assert.deepEqual([released.verdict.fixes, released.pending], [[], undefined]);
-    assert.deepEqual([shown.answer.id, shown.link], ['count-differs', released.link]);
-    assert.deepEqual(shown.alignment, released.alignment);
+    const [report, shown] = [view.report(), view.shownReport()];
+    assert.deepEqual([report.missing, report.answer.id], [[], 'count-differs']);
+    assert.deepEqual(report.pending, ['a', 'b', 'a.client', 'b.client']);
+    assert.deepEqual([report.answer, report.verdict, report.link], [shown.answer, shown.verdict, shown.link]);
   });
-  withView('v1:panel=lag', (view) => assert.equal(view.report().answer.id, 'no-model'));
+  withView('v1:panel=lag', (view) => assert.deepEqual(view.report().answer, view.shownReport().answer));
+});
+
+test('an all-clear without keys has its clients as a condition, and as the next step', () => {
+  withView('v1:origin=own&a=12&b=12&join=keyed&rows=&assumed=a.client,b.client', (view) => {
+    const { sentence, verdict } = view.sayInPage(languages[0]);
+    assert.equal(plain(sentence.lead), 'If both topics are written by Java, the topics are co-partitioned.');
+    assert.match(verdict.advice, /^Check which client writes each topic/);
+  });
 });
 
 test('a what-if says would, and sampled records keep their condition', () => {

@@ -1,12 +1,13 @@
 // The outer form of links as the page reads them, with the engine of the site behind it: for ever, round trips, and damage.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
 import { linkField, valueOf } from "../../www/base/fields.js";
 import { READABLE, fromFragment, givenAway, isPacked, pack, toFragment } from "../../www/base/link.js";
-import { Session } from "../engine.mjs";
+import { FIRST_ROWS } from "../../www/base/session.js";
+import { Session, choices } from "../engine.mjs";
 
 const report = (link) => {
   const session = new Session();
@@ -41,7 +42,11 @@ async function checkFacts(name) {
     if (pointer === "link") {
       assert.equal(issue, JSON.parse(value));
       issue = null;
-    } else assert.deepEqual(at(now, pointer), JSON.parse(value), `${pointer} of ${now.link}`);
+    } else if (pointer === "/missing") {
+      // The page takes these values as given. `tests/links.rs` checks that the library asks for them.
+      assert.deepEqual(now.pending, JSON.parse(value));
+    } else if (value === '"missing-value"') assert.deepEqual(now.missing, []);
+    else assert.deepEqual(at(now, pointer), JSON.parse(value), `${pointer} of ${now.link}`);
   }
   return forms;
 }
@@ -202,5 +207,23 @@ test("a field is read out of a link as it was typed", () => {
   for (let round = 0; round < 50; round += 1) {
     const text = Array.from({ length: 40 }, () => SIGNS[Math.floor(draws.next().value * SIGNS.length)]).join("").toWellFormed();
     assert.equal(valueOf(`v1:${linkField("x", text)}&b=1`, "x"), text);
+  }
+});
+
+test("the sign before the headline is the tone of the report, for every stored link and preset", async () => {
+  const folder = new URL("../links/", import.meta.url);
+  const lines = readdirSync(folder).flatMap((name) => readFileSync(new URL(name, folder), "utf8").split("\n"));
+  const links = [...lines.filter((line) => /^v1z?:/.test(line)), ...choices().presets.map(({ link }) => link)];
+  const tones = { on: "on", off: "off", hot: "off", luck: "luck", random: "random", neutral: "random", "": "none" };
+  assert.ok(links.length > 100);
+  for (const link of links) {
+    const [session, { text }] = [new Session(), await fromFragment(link)];
+    // As the page does: short lists, and closed panels as previews.
+    while (!session.prepare(text, 20_000, FIRST_ROWS));
+    const view = session.evaluate(text, FIRST_ROWS);
+    assert.equal(tones[view.sign()], report(text).answer.tone, link);
+    assert.deepEqual(view.report().answer, view.shownReport().answer, link);
+    view.free();
+    session.free();
   }
 });

@@ -16,7 +16,7 @@ const isConditional = (text) => /^(If|Assuming) /.test(plain(text));
 function said(link) {
   const view = new Session().evaluate(link, 50);
   const found = {
-    sign: view.sign(english),
+    sign: view.sign(),
     lead: view.say(english).sentence.lead,
     caption: view.caption(english),
     records: view.report().records,

@@ -68,7 +68,7 @@ const SRC = {
   observed: [...CORE, 'judge'],
   scenario: [...CORE, 'judge', 'observed'],
   report: [...CORE, 'judge', 'observed', 'scenario'],
-  builder: [...CORE, 'scenario', 'report'],
+  builder: [...CORE, 'observed', 'scenario', 'report'],
   data: [...CORE, 'scenario', 'report'],
   input: ['judge', ...CORE, 'observed', 'data'],
   survey: [...CORE, 'builder', 'say', 'judge', 'observed', 'input', 'scenario', 'report'],

@@ -90,9 +90,8 @@ export class Page {
     return this.#store.state;
   }
 
-  /** As programs get it. */
   get report() {
-    return this.session.released;
+    return this.session.complete;
   }
 
   get said() {

@@ -24,7 +24,7 @@ test('the page opens on the largest class and the first topic that differs', () 
     ['b=6&t3=6', null],
     ['b=6&t3=8&join=none', null],
     ['b=6&t3=8&panel=load', null],
-    ['origin=own&join=keyed&a=6&b=6&t3=8&assumed=t3', null],
+    ['origin=own&join=keyed&a=6&b=6&t3=8&assumed=t3', [0, 2, 1]],
   ])
     assert.deepEqual(betterOrder('open', reportOf(fields)), order, fields);
 });

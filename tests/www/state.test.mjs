@@ -89,9 +89,9 @@ test('an added list that is read again as a table says that it replaced the keys
 
 test('a typed key replaces the example’s keys, and its counts and clients become assumptions', () => {
   const page = new Page().type('cust-88213,5');
-  assert.deepEqual([page.keyNames, page.report.missing], [['cust-88213'], ['a', 'b', 'a.client', 'b.client']]);
-  assert.deepEqual(page.do(edit('a', '24'), edit('b', '8')).report.missing, []);
-  assert.equal(page.do(edit('a', '')).report.missing[0], 'a');
+  assert.deepEqual([page.keyNames, page.report.pending], [['cust-88213'], ['a', 'b', 'a.client', 'b.client']]);
+  assert.deepEqual(page.do(edit('a', '24'), edit('b', '8')).report.pending, ['a.client', 'b.client']);
+  assert.equal(page.do(edit('a', '')).report.pending[0], 'a');
 });
 
 test('a typed key replaces the keys of every preset, and Undo returns', () => {

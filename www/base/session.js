@@ -31,7 +31,7 @@ export class Session {
   /** its numbers; they stay when the view is let go of @type {Report | null} */
   report = null;
   /** @type {Report | null} */
-  #released = null;
+  #complete = null;
   /** how many milliseconds that takes with all that was prepared for it; the quickest time for the same input, as a busy machine may be slow once */
   cost = 0;
   #prepared = 0;
@@ -87,14 +87,14 @@ export class Session {
     return speechOf(/** @type {Engine} */ (this.engine), /** @type {import('./words.js').Words} */ (this.words));
   }
 
-  /** The report that programs get, in which no assumed value counts as given. It is computed on first use. */
-  get released() {
-    return (this.#released ??= this.view?.report() ?? this.report);
+  /** The report with the whole sections of its closed panels. Those are computed on first use. */
+  get complete() {
+    return (this.#complete ??= this.view?.report() ?? this.report);
   }
 
   /** A copy of that for the host page. With one topic, the parts about topic B are `null`. */
   get exported() {
-    const report = this.report && structuredClone(this.released);
+    const report = this.report && structuredClone(this.complete);
     if (report?.settings.topics === 1) for (const path of this.engine?.secondTopic().split('\n') ?? []) clear(report, path.split('.'));
     return report;
   }
@@ -183,7 +183,7 @@ export class Session {
     const view = session.evaluate(this.#short(link), listed);
     adjust?.(view);
     const report = view.shownReport();
-    this.#released = null;
+    this.#complete = null;
     this.before.follow(view, this.#view, how(report));
     this.#view = view;
     this.report = report;
@@ -208,7 +208,7 @@ export class Session {
     adjust(view);
     this.before.follow(view, this.#view, null);
     this.#view = view;
-    this.#released = null;
+    this.#complete = null;
   }
 
   /** Evaluates a preview next to the scenario; an empty link ends it. @param {string} link @param {string} [unfixed] what Before shows, if not the scenario */
@@ -253,6 +253,7 @@ export class Session {
       csv: (id, from, to, forSheets) => shown().csv(language, id, from, to, forSheets),
       figure: (picture, isCompact) => (isCompact ? view.compactFigure(language, picture) : view.figure(language, picture)),
       markdown: (fix) => shown().markdown(language, fix),
+      previewMarkdown: (fix) => this.view?.previewMarkdown(language, shown(), fix) ?? '',
       free: () => view.free(),
     };
   }
@@ -277,7 +278,7 @@ export class Session {
   /** Lets go of the engine's memory; the numbers stay. */
   release() {
     this.#renew();
-    this.#released = this.released;
+    this.#complete = this.complete;
     this.before.release();
     this.#view?.free();
     this.#view = null;

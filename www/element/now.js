@@ -17,7 +17,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {number} leastHotSalt the best number of buckets if a partition is hot with every number, or else 0
  * @property {string} sign that of the result with the fix
  * @property {boolean} isBefore whether the side without the fix is selected
- * @property {{report: Report, said: Said}} drawn the selected side
+ * @property {{report: Report, said: Said, table: Now['table']}} drawn the selected side
  */
 /**
  * @typedef {object} Now
@@ -25,6 +25,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {Report} report
  * @property {Said} said
  * @property {(columns: number) => Said['sentence']} widerSentence the page's, with names of up to that many columns
+ * @property {() => string} subject the settings that the charts are drawn for, and which of them are assumed
  * @property {() => string} lastChange what the last change of a count or client has moved; may be empty
  * @property {string} assumedLine in the full page, names the assumed values that count as given; elsewhere `said` does
  * @property {(key?: number) => string} sign the one before the headline, or before the sentence about a key; may be empty
@@ -84,9 +85,10 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     said,
     widerSentence: (columns) =>
       session.view?.widerSentence(session.speech.language, clientIds, columns) ?? said.sentence,
+    subject: () => session.drawn?.subject(session.speech.language) ?? '',
     lastChange: () => session.view?.lastChange(session.speech.language) ?? '',
     assumedLine: store.can.keyList ? (session.preview ?? view).assumedLine(language) : '',
-    sign: (key) => session.view?.sign(session.speech.language, key) ?? '',
+    sign: (key) => session.view?.sign(key) ?? '',
     preview: store.preview && previewOf(session, store.preview.fix),
     table: (id) => withValues(session.view?.table(session.speech.language, id, 0, ALL_ROWS, clientIds)),
     keyCards: () => session.view?.keyCards(session.speech.language) ?? [],
@@ -130,7 +132,9 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
 }
 
 /** @param {import('../base/session.js').Session} session @param {string} fix @returns {Preview | null} */
-function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, fix) {
+function previewOf(session, fix) {
+  const { view, preview, drawn, showsBefore } = session;
+  const { language } = session.speech;
   if (!view || !preview || !drawn) return null;
   const report = preview.shownReport();
   return {
@@ -140,9 +144,13 @@ function previewOf({ view, preview, drawn, showsBefore, speech: { language } }, 
     ways: view.ways(language, preview),
     maxSaltBuckets: preview.maxSaltBuckets,
     leastHotSalt: preview.leastHotSalt ?? 0,
-    sign: preview.sign(language),
+    sign: preview.sign(),
     isBefore: showsBefore,
-    drawn: { report: showsBefore ? drawn.shownReport() : report, said: drawn.say(language) },
+    drawn: {
+      report: showsBefore ? drawn.shownReport() : report,
+      said: drawn.say(language),
+      table: (id) => withValues(session.drawn?.table(language, id, 0, ALL_ROWS)),
+    },
   };
 }
 

@@ -59,7 +59,7 @@ export class Loader {
 
   evaluate = (/** @type {string} */ link) => {
     this.session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
-    return /** @type {import('../base/engine.js').Report} */ (this.session.released);
+    return /** @type {import('../base/engine.js').Report} */ (this.session.complete);
   };
 
   /** The engine's headline for a scenario. */

@@ -39,6 +39,7 @@ export const assumedClients = (step, report) =>
 const unsetIn = ({ figure }, report) => [
   ...report.missing,
   ...(report.answer.id === 'assumed-value' ? (report.unconfirmed ?? []) : []),
+  ...(report.pending ?? []),
   ...(valueAt(figure)?.needs ?? []).filter((field) => isUnset(report, field)),
 ];
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use clap::{ArgGroup, Args, value_parser};
 use copartition::scenario::Lang;
 
-use super::{Expected, lang, ratio};
+use super::{lang, ratio};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -84,8 +84,8 @@ pub struct Inspect {
     #[arg(long, value_name = "FILE", requires = "open")]
     pub page: Option<PathBuf>,
     /// Exit with status 1 unless the topics are co-partitioned, and 2 if that cannot be told
-    #[arg(long, value_name = "CHECK", help_heading = "Output")]
-    pub expect: Option<Expected>,
+    #[arg(long, value_name = "CHECK", value_parser = ["aligned"], help_heading = "Output")]
+    pub expect: Option<String>,
     /// Exit with status 1 if the busiest partition or master exceeds this multiple of the mean
     #[arg(long, value_name = "RATIO", value_parser = ratio, help_heading = "Output")]
     pub max_skew: Option<f64>,

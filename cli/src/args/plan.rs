@@ -16,12 +16,8 @@ Examples:
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Plan {
-    /// Records per second written to the topic
-    #[arg(long, value_name = "R", value_parser = rate, allow_negative_numbers = true)]
-    pub rate: Option<Weight>,
-    /// Records per second that one consumer can process
-    #[arg(long, value_name = "C", value_parser = rate, allow_negative_numbers = true)]
-    pub capacity: Option<Weight>,
+    #[command(flatten)]
+    pub rates: Rates,
     /// The key set is stable (tenants, regions) rather than changing (orders, sessions)
     #[arg(long)]
     pub stable_keys: bool,
@@ -30,6 +26,16 @@ pub struct Plan {
     pub compare_key: Vec<String>,
     #[command(flatten)]
     pub answer: super::Answer,
+}
+
+#[derive(clap::Args)]
+pub struct Rates {
+    /// Records per second written to the topic
+    #[arg(long, value_name = "R", value_parser = rate, allow_negative_numbers = true)]
+    pub rate: Option<Weight>,
+    /// Records per second that one consumer can process
+    #[arg(long, value_name = "C", value_parser = rate, allow_negative_numbers = true)]
+    pub capacity: Option<Weight>,
 }
 
 fn rate(text: &str) -> Result<Weight, &'static str> {

@@ -75,6 +75,9 @@ pub struct Described {
 /// The flags of all five commands.
 #[derive(Args)]
 pub struct Common {
+    /// Make the answer a check: exit with status 1 if it fails, and 2 if it cannot be decided
+    #[arg(long, value_name = "CHECK")]
+    pub expect: Option<Expected>,
     /// Any other setting of the page's links, such as a.format=long or redis.client=ioredis (see --help without a command); can be repeated
     #[arg(long, value_name = "FIELD=VALUE", value_parser = setting)]
     pub set: Vec<String>,
@@ -119,9 +122,6 @@ pub struct Join {
     pub files: KeyFiles,
     #[command(flatten)]
     pub described: Described,
-    /// Exit with status 1 unless all topics have the same key bytes, partition count and partitioner
-    #[arg(long, value_name = "CHECK")]
-    pub expect: Option<Expected>,
     /// List the keys of this partition of the first topic, heaviest first; NAME:PARTITION selects another topic
     #[arg(long, value_name = "PARTITION", value_parser = on)]
     pub on: Option<On>,
@@ -168,7 +168,8 @@ pub struct Load {
 #[command(after_help = "\
 Examples:
   copartition consumers orders:4 payments:4 -n 8
-  copartition consumers orders:6 payments:6 -n 4 --assignor roundrobin --joined")]
+  copartition consumers orders:6 payments:6 -n 4 --assignor roundrobin --joined
+  copartition consumers orders:12 -n 4 --rate 3000 --capacity 1000 --expect ok")]
 pub struct Consumers {
     /// The topics that the group subscribes to, or only their partition counts
     #[arg(value_name = "NAME:COUNT[:CLIENT]", required = true, value_parser = Topic::parse)]
@@ -185,6 +186,8 @@ pub struct Consumers {
     /// The topics are joined by key, so matching partitions must share a consumer
     #[arg(long)]
     pub joined: bool,
+    #[command(flatten)]
+    pub rates: super::plan::Rates,
     #[command(flatten)]
     pub files: KeyFiles,
     #[command(flatten)]

@@ -3,13 +3,13 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use copartition::builder::Defaults;
 use copartition::report::{MAX_ROWS, Options, Report, compute};
 use copartition::say::Words;
-use copartition::scenario::Scenario;
+use copartition::scenario::{Join, Scenario};
 
-use super::check::{self, Checks};
+use super::check::{self, Checked, Checks, Objection};
 use super::partition_keys::PartitionKeys;
+use crate::args::Expected;
 use crate::input::files::Files;
 use crate::input::request::Request;
 use crate::output::document::Document;
@@ -28,7 +28,7 @@ pub fn respond(
     args: &args::Answer,
     complete: fn(&mut Request, &Files) -> Result,
 ) -> Result<ExitCode> {
-    if args.expect.is_some() && request.builder.settings().is_single() {
+    if args.expect == Some(Expected::Aligned) && request.builder.settings().is_single() {
         return Err(request.words.text("cli.expectOneTopic").into());
     }
     let checks = Checks { expect: args.expect, max_skew: args.max_skew };
@@ -45,8 +45,6 @@ pub struct Answer {
     pub partition: Option<PartitionKeys>,
     files: Files,
     checks: Checks,
-    is_strict: bool,
-    defaults: Defaults,
     /// The number of rows in the report's lists.
     listed: usize,
 }
@@ -63,41 +61,45 @@ impl Answer {
         if output.rows.is_some() && (output.json || output.is_csv()) {
             request.warn_unused("--rows", if output.json { "--json" } else { output.formulas().flag() });
         }
-        let defaults = if output.json || output.is_csv() { request.defaults_for_programs() } else { Defaults::Assumed };
+        // `--expect aligned` declares that the topics are joined by key, unless the user or a link says otherwise.
+        let is_join_open = || !request.builder.has_link() || !request.builder.settings().observed.is_empty();
+        if checks.expect == Some(Expected::Aligned) && is_join_open() {
+            request.set_default("join", Join::Keyed.id());
+        }
         let listed = if output.json { usize::MAX } else { MAX_ROWS };
-        let (scenario, report) = files.report(&request, defaults, listed)?;
+        let (scenario, report) = files.report(&request, listed)?;
         files.warn(&request, &scenario, &report, reading)?;
-        hints::print_notes(&request, &scenario, &report, defaults);
-        Ok(Self {
-            request,
-            scenario,
-            report,
-            partition: None,
-            files,
-            checks,
-            is_strict: reading.strict,
-            defaults,
-            listed,
-        })
+        hints::print_notes(&request, &scenario, &report);
+        Ok(Self { request, scenario, report, partition: None, files, checks, listed })
+    }
+
+    fn objections(&self) -> Vec<Objection> {
+        let Self { request, files, scenario, report, .. } = self;
+        Checked { request, files, scenario, report }.objections(self.checks)
+    }
+
+    /// Reports a check that fails although the answer lacks a value, and returns the exit status.
+    pub fn failure(&self) -> Option<ExitCode> {
+        let objections = self.objections();
+        objections.iter().any(Objection::is_failure).then(|| check::conclude(&objections))
     }
 
     /// Prints the answer. The exit status is the result of the checks.
     pub fn print(&mut self, output: &args::Output) -> Result<ExitCode> {
-        let failures = self.checks.failures(&self.files, &self.request, self.is_strict)?;
-        if self.checks.expect.is_some() {
-            check::declare_join(&self.request, &mut self.scenario, &mut self.report, MAX_ROWS);
-        }
-        if self.defaults == Defaults::Assumed && !self.request.sets("pair") && self.report.missing.is_empty() {
+        let objections = self.objections();
+        if !self.request.builder.has_link() && !self.request.sets("pair") && self.report.missing.is_empty() {
             self.compare_outlier();
         }
-        ignore_broken_pipe(match self.partition.take() {
+        let written = ignore_broken_pipe(match self.partition.take() {
             Some(keys) => keys.write(output, &self.request.words),
             None => self.write(output),
-        })?;
-        for message in &failures {
-            terminal::error(message);
+        });
+        match written {
+            // A failure is certain, even if the output waits for a value.
+            Err(error) if !objections.is_empty() => terminal::error(&error.to_string()),
+            written => written?,
         }
-        Ok(ExitCode::from(u8::from(!failures.is_empty())))
+        Ok(check::conclude(&objections))
     }
 
     /// Makes a topic that differs one of the compared pair, so that the output includes its fix.
@@ -114,6 +116,9 @@ impl Answer {
 
     fn write(&self, output: &args::Output) -> Result {
         let Self { request, scenario, report, .. } = self;
+        if output.json || output.is_csv() {
+            hints::name_assumptions(request, scenario, report, output.is_csv())?;
+        }
         if output.json {
             return Ok(export::json(report)?);
         }

@@ -28,6 +28,7 @@ pub fn run(order: &Order) -> Result {
         let path = order.out.display().to_string();
         return Err(request::words(order.lang).with("cli.notAFolder", &[("given", &path)], 1).into());
     }
+    order.scenarios.iter().try_for_each(|source| source.check(order.lang))?;
     fs::create_dir_all(&order.out).map_err(|error| format!("{}: {error}", order.out.display()))?;
     if order.bare && !order.is_snippet() && order.controls.is_some() {
         let values = [("field", "--controls"), ("other", "--bare")];
@@ -139,6 +140,14 @@ impl Order {
 }
 
 impl Source {
+    /// Fails if a link has an invalid value or lacks its keys, since the figure would show another scenario.
+    fn check(&self, lang: Option<Lang>) -> Result {
+        let Self::Link(text) = self else { return Ok(()) };
+        let ((scenario, issues), request) = (link::read(text, None), request::Request::new(lang));
+        request.refuse(&issues, scenario.data.columns())?;
+        if scenario.lacks_imported_data() { Err(request.words.text("cli.noData").into()) } else { Ok(()) }
+    }
+
     /// The link without its imported data, if it has any.
     fn without_imported(&self) -> Option<String> {
         let Self::Link(whole) = self else { return None };

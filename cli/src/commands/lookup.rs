@@ -8,7 +8,7 @@ use super::partitions::{self, Side};
 use crate::input::request::{self, Request};
 use crate::input::source::Source;
 use crate::input::stream;
-use crate::output::terminal;
+use crate::output::{hints, terminal};
 use crate::{Result, args};
 
 pub fn partition(args: &args::Key) -> Result {
@@ -23,8 +23,8 @@ pub fn partition(args: &args::Key) -> Result {
     if topic.format.has_schema() && args.schema.is_none() {
         return Err(request.words.with("cli.needsSchema", &[("given", topic.format.id())], 1).into());
     }
-    if !request.sets("a.client") && args.keys.keys.is_empty() {
-        terminal::note(&request.words.text("cli.assumedClient"));
+    if !request.sets("a.client") {
+        return Err(hints::asks_for(&request.words, "--client ID", true).into());
     }
     let mut side = Side::new(&topic, args::NULL, '\n');
     each_key(&args.keys, &request.words, |key, out| {

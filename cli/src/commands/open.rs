@@ -7,7 +7,6 @@ use std::borrow::Cow;
 use std::fs;
 use std::path::Path;
 
-use copartition::builder::Defaults;
 use copartition::say::{Words, escape};
 use copartition::scenario::{Scenario, link};
 
@@ -37,7 +36,7 @@ pub fn run(order: &args::Open) -> Result {
     let page = page(order.page.as_deref(), &request.words)?;
     let destination = order.to.as_deref().map(|path| Destination::new(path, &request.words)).transpose()?;
     let files = Files::read(&mut request, &order.given.reading)?;
-    let (mut scenario, report) = files.report(&request, Defaults::Assumed, 0)?;
+    let (mut scenario, report) = files.report(&request, 0)?;
     files.warn(&request, &scenario, &report, &order.given.reading)?;
     scenario.view.lang = scenario.view.lang.or(order.given.scenario.lang);
     let page = fill(&page, &scenario, &request.words)?;

@@ -21,7 +21,7 @@ use crate::{Result, args};
 pub fn run(args: &args::Filter) -> Result {
     let request = request(args)?;
     let scenario = scenario(&request)?;
-    note_assumptions(&request);
+    require_values(&request)?;
     let separator = |index| if args.rest || index + 1 < scenario.topic_count() { '\t' } else { '\n' };
     let mut sides: Vec<_> =
         scenario.topics().map(|(id, topic)| Side::new(topic, &args.null, separator(id.index()))).collect();
@@ -46,23 +46,27 @@ pub(super) fn request(args: &args::Filter) -> Result<Request> {
     Ok(request)
 }
 
-/// Names the partition counts and schema ids that the output depends on and that were not given.
-fn note_assumptions(request: &Request) {
-    let (settings, mut fields) = (request.builder.settings(), Vec::new());
+/// Fails without a partition count or a schema id, and names the topics for which the default client is assumed.
+fn require_values(request: &Request) -> Result {
+    let (settings, words) = (request.builder.settings(), &request.words);
+    // A link omits the values that are its defaults.
+    let lacks = |setting: Setting| {
+        if request.builder.has_link() { settings.assumes(setting) } else { !request.sets(&setting.field()) }
+    };
+    let (mut missing, mut clients) = (Vec::new(), Vec::new());
     for (id, topic) in settings.topics() {
-        // A link omits the counts that have their default value.
-        let is_in_link = request.builder.has_link() && !settings.assumed.contains(&Setting::Partitions(id));
-        if !request.sets(&id.id()) && !is_in_link {
-            fields.push(format!("{}={}", id.id(), topic.partitions.get()));
-        }
-        let schema = Setting::Schema(id).field();
-        if topic.format.has_schema() && request.builder.value(&schema).is_none() {
-            fields.push(format!("{schema}={}", topic.schema));
-        }
+        let required = [Some(Setting::Partitions(id)), topic.format.has_schema().then_some(Setting::Schema(id))];
+        missing
+            .extend(required.into_iter().flatten().filter(|one| lacks(*one)).map(|one| format!("{}=N", one.field())));
+        clients.extend(lacks(Setting::Client(id)).then(|| format!("{}.client={}", id.id(), topic.client.id())));
     }
-    if !fields.is_empty() {
-        terminal::note(&request.words.with("cli.filter.assumed", &[("flags", &fields.join(" "))], 1));
+    if !missing.is_empty() {
+        return Err(words.with("cli.filter.needs", &[("flags", &missing.join(" "))], 1).into());
     }
+    if !clients.is_empty() {
+        terminal::note(&words.with("cli.filter.assumed", &[("flags", &clients.join(" "))], 1));
+    }
+    Ok(())
 }
 
 /// The scenario, provided that a key alone determines its partitions.

@@ -2,7 +2,6 @@
 
 use std::process::ExitCode;
 
-use copartition::builder::Defaults;
 use copartition::report::Origin;
 use copartition::scenario::{Panel, Setting};
 
@@ -20,8 +19,8 @@ pub(super) fn request(args: &Plan) -> Result<Request> {
     let mut request = Request::of_command(&args.answer.given.scenario)?;
     request.set_panel("plan", Panel::Plan.id());
     request.set_flag("--stable-keys", "plan.keys", args.stable_keys.then_some("stable"));
-    request.set_flag("--rate", "rate", args.rate);
-    request.set_flag("--capacity", "capacity", args.capacity);
+    request.set_flag("--rate", "rate", args.rates.rate);
+    request.set_flag("--capacity", "capacity", args.rates.capacity);
     request.extra_columns.clone_from(&args.compare_key);
     // A link or preset is a whole scenario. Otherwise nothing is taken from the built-in example.
     if !request.builder.has_link() {
@@ -41,7 +40,7 @@ fn assume_new_topic(request: &mut Request, files: &Files) -> Result {
         return Ok(());
     }
     let is_observed = (files.has_records || !settings.observed.is_empty()) && {
-        let (scenario, report) = files.report(request, Defaults::Assumed, 0)?;
+        let (scenario, report) = files.report(request, 0)?;
         !scenario.seen[topic.index()].is_empty() || report.origin(Setting::Partitions(topic)) != Origin::Assumed
     };
     if !is_observed {

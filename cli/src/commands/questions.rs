@@ -27,23 +27,23 @@ const INPUT_FIELDS: [&str; 8] =
     ["rows", "shares", "workload", "a.seen", "observed", "observed.add", "redis.command", "redis.layout"];
 
 pub fn join(args: &args::Join) -> Result<ExitCode> {
-    respond(join_request(args)?, &args.common, Checks { expect: args.expect, max_skew: None }, args.on.as_ref())
+    respond(join_request(args)?, &args.common, None, args.on.as_ref())
 }
 
 pub fn load(args: &args::Load) -> Result<ExitCode> {
-    respond(load_request(args)?, &args.common, Checks { expect: None, max_skew: args.max_skew }, args.on.as_ref())
+    respond(load_request(args)?, &args.common, args.max_skew, args.on.as_ref())
 }
 
 pub fn consumers(args: &args::Consumers) -> Result<ExitCode> {
-    respond(consumers_request(args)?, &args.common, Checks::default(), None)
+    respond(consumers_request(args)?, &args.common, None, None)
 }
 
 pub fn resize(args: &args::Resize) -> Result<ExitCode> {
-    respond(resize_request(args)?, &args.common, Checks::default(), None)
+    respond(resize_request(args)?, &args.common, None, None)
 }
 
 pub fn redis(args: &args::Redis) -> Result<ExitCode> {
-    respond(redis_request(args)?, &args.common, Checks { expect: None, max_skew: args.max_skew }, None)
+    respond(redis_request(args)?, &args.common, args.max_skew, None)
 }
 
 pub(super) fn join_request(args: &args::Join) -> Result<Request> {
@@ -75,6 +75,8 @@ pub(super) fn consumers_request(args: &args::Consumers) -> Result<Request> {
     request.set_topics(&args.topics, args.client.as_deref())?;
     request.declare("--consumers", "members", Some(args.members));
     request.declare("--assignor", "assignor", args.assignor.as_ref());
+    request.set_flag("--rate", "rate", args.rates.rate);
+    request.set_flag("--capacity", "capacity", args.rates.capacity);
     request.set_flag("--joined", "join", args.joined.then_some(Join::Keyed.id()));
     Ok(request)
 }
@@ -165,16 +167,17 @@ fn require_input(request: &mut Request, message: &str) -> Result {
     Ok(())
 }
 
-fn respond(mut request: Request, common: &Common, checks: Checks, on: Option<&On>) -> Result<ExitCode> {
+fn respond(mut request: Request, common: &Common, max_skew: Option<f64>, on: Option<&On>) -> Result<ExitCode> {
     let page = common.open.then(|| open::page(common.page.as_deref(), &request.words)).transpose()?;
     // It is not read unasked, since a script's own stdin may be a pipe that never ends.
     if request.sources.is_empty() && Source::redirected().is_some() {
         terminal::note(&request.words.text("cli.stdinIgnored"));
     }
     let files = Files::read(&mut request, &common.reading)?;
+    let checks = Checks { expect: common.expect, max_skew };
     let mut answer = Answer::new(request, files, &common.reading, &common.output, checks)?;
     if let Some(message) = hints::missing(&answer.request, &answer.report) {
-        return Err(message.into());
+        return answer.failure().ok_or_else(|| message.into());
     }
     answer.partition = on.map(|on| PartitionKeys::new(&answer, on)).transpose()?;
     if common.output.is_csv() && Voice::new(&answer.report, &answer.request.words).tables().is_empty() {

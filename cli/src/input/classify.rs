@@ -11,8 +11,9 @@ use crate::{Result, args};
 pub enum Class {
     /// Keys or records, for the key reader.
     Rows(Rows),
-    /// Cluster output, configuration or Redis commands.
+    /// Cluster output or Redis commands.
     Fields(String),
+    Configuration(String),
 }
 
 /// Unrecognised text is an error that does not quote it. `earlier` has the link fields of the cluster output so far.
@@ -39,9 +40,8 @@ pub fn file(
         Input::Keys(rows) | Input::Records(rows) => Class::Rows(rows),
         // A partition count on the command line asks for keys, so ambiguous output is read as keys.
         _ if has_count && input.may_be_weighted_keys() => Class::Rows(Rows::default()),
-        Input::ClusterOutput(fields) | Input::Configuration(fields) | Input::RedisCommand(fields) => {
-            Class::Fields(fields)
-        }
+        Input::ClusterOutput(fields) | Input::RedisCommand(fields) => Class::Fields(fields),
+        Input::Configuration(fields) => Class::Configuration(fields),
         Input::Unrecognised(text) if !(describes_table(request, args) && may_be_table(text.kind)) => {
             refusal::explain(text, &head, &request.words);
             return Err(["unrecognised.title", "cli.unrecognised"].map(|id| request.words.text(id)).join(" ").into());

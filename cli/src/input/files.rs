@@ -27,7 +27,7 @@ pub struct Files {
     /// Those of the consumers in cluster output.
     pub client_ids: String,
     has_cluster_output: bool,
-    has_warnings: bool,
+    pub gaps: keys::Gaps,
 }
 
 impl Files {
@@ -40,7 +40,7 @@ impl Files {
 
         let has_no_settings = request.builder.is_empty();
         let (mut files, mut all_keys, mut outputs) = (Self::default(), Vec::new(), Vec::new());
-        let (sources, mut recorder) = (request.sources.clone(), None);
+        let (sources, mut recorder, mut configurations) = (request.sources.clone(), None, Vec::new());
         for source in &sources {
             let mut add = || -> Result {
                 let mut file = Inside::of(source.open(Some(&request.words))?, &request.words)?;
@@ -50,6 +50,7 @@ impl Files {
                 }
                 match classify::file(&mut file, &outputs, &mut files.client_ids, request, args)? {
                     Class::Fields(fields) => outputs.push(fields),
+                    Class::Configuration(fields) => configurations.push(fields),
                     Class::Rows(rows) => all_keys.push(files.read_keys(file, rows, source, request, args)?),
                 }
                 Ok(())
@@ -62,7 +63,7 @@ impl Files {
             }
             request.builder.set_recording(recording);
         }
-        files.has_cluster_output = !outputs.is_empty();
+        files.has_cluster_output = !outputs.is_empty() || !configurations.is_empty();
         files.has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
 
         let kinds = [(!all_keys.is_empty()).then_some("keys"), files.has_cluster_output.then_some("output")];
@@ -70,6 +71,9 @@ impl Files {
         for fields in &outputs {
             builder.add_output(fields);
         }
+        let configured_topics = builder
+            .add_configurations(&configurations)
+            .map_err(|format| words.with("cli.needs.value", &[("flags", &format!("{}=ID", format.field()))], 1))?;
         for keys in all_keys {
             builder.add_keys(keys);
         }
@@ -80,8 +84,9 @@ impl Files {
             builder.set("imported", imported, Origin::Given);
         }
         builder.infer();
-        if files.count > builder.settings().topic_count() {
-            return Err(words.with("cli.tooManyFiles", &[("n", &files.count.to_string())], 1).into());
+        let topics = files.count.max(configured_topics);
+        if topics > builder.settings().topic_count() {
+            return Err(words.with("cli.tooManyFiles", &[("n", &topics.to_string())], 1).into());
         }
         // Files of records without any setting ask who wrote them.
         let names_file = sources.iter().any(|source| *source != Source::Stdin);
@@ -110,19 +115,18 @@ impl Files {
             Some(text) => Inside::of(text.as_bytes(), &request.words)?,
             None => file,
         };
-        let (mut keys, has_warnings) = keys::read(file, source, self.count == 0, request, args)?;
+        let mut keys = keys::read(file, source, self.count == 0, request, args, &mut self.gaps)?;
         if self.count > 0 && keys.seen.is_none() {
             return Err(request.words.text("cli.noPartitions").into());
         }
         keys.topic = rows.topic;
         self.count += 1;
-        self.has_warnings |= has_warnings;
         Ok(keys)
     }
 
     /// Evaluates the request, with `listed` rows per list. Unless a panel is set, it is that of the most serious problem.
-    pub fn report(&self, request: &Request, defaults: Defaults, listed: usize) -> Result<(Scenario, Report)> {
-        let (mut scenario, issues) = request.builder.finish(defaults);
+    pub fn report(&self, request: &Request, listed: usize) -> Result<(Scenario, Report)> {
+        let (mut scenario, issues) = request.builder.finish(Defaults::Assumed);
         request.refuse(&issues, scenario.data.columns())?;
         let mut report = compute(&scenario, &issues, &Options::listing(listed));
         if report.answer.id == "missing-data" {
@@ -156,7 +160,7 @@ impl Files {
     /// Prints the warnings about the arguments and the input to stderr. With `--strict`, any warning is an error.
     pub fn warn(&self, request: &Request, scenario: &Scenario, report: &Report, args: &args::Reading) -> Result {
         let words = &request.words;
-        let mut has_warnings = unused::warn(request, scenario) || self.has_warnings;
+        let mut has_warnings = unused::warn(request, scenario) || self.gaps.has_warnings;
         for warning in unused::for_input(request, scenario, args, self.count) {
             terminal::warning(&warning);
             has_warnings = true;

@@ -19,16 +19,28 @@ use crate::{Result, args};
 /// So much is read at once.
 const PIECE: usize = 1 << 18;
 
+/// What the reader guessed or could not read.
+#[derive(Default)]
+pub struct Gaps {
+    pub has_warnings: bool,
+    pub has_rejected_rows: bool,
+    /// Whether the tool that printed a table omitted rows.
+    pub is_cut: bool,
+    /// The columns that could be the key instead of the guessed one.
+    pub other_key_columns: Vec<String>,
+}
+
 /// Reads a file to its end, and describes on stderr how it was read. Fields such as `a.key` name columns of the first file.
 ///
-/// Also returns whether there were warnings.
+/// Adds what is uncertain about it to `gaps`.
 pub fn read(
     mut file: Inside,
     source: &Source,
     is_first: bool,
     request: &Request,
     args: &args::Reading,
-) -> Result<(Keys, bool)> {
+    gaps: &mut Gaps,
+) -> Result<Keys> {
     let words = &request.words;
     let mut piece = Vec::new();
     file.piece(SNIFF_LIMIT, &mut piece)?;
@@ -78,6 +90,10 @@ pub fn read(
         terminal::note(&source.about(words.text("cli.guessedWeight")));
     }
     let names = names(&shape);
+    gaps.has_warnings |= !warnings.is_empty();
+    gaps.has_rejected_rows |= table.rows_unread > 0;
+    gaps.is_cut |= table.notes.iter().any(|note| note.code == Code::TableCut);
+    gaps.other_key_columns.extend(shape.alternatives().iter().map(|column| label(names[*column as usize].as_bytes())));
     let is_read = |column: &&u32| choice.columns.contains(column) || compared.contains(column);
     let left = shape.alternatives().iter().filter(|column| !is_read(column));
     let left: Vec<_> = left.map(|column| label(names[*column as usize].as_bytes())).collect();
@@ -103,7 +119,7 @@ pub fn read(
     let mut keys = Keys::new(Rc::new(table));
     keys.format = format;
     keys.seen = seen.map(|seen| Rc::new(Seen::new(rows(seen), "a.seen", &mut Vec::new())));
-    Ok((keys, !warnings.is_empty()))
+    Ok(keys)
 }
 
 fn options(request: &Request, args: &args::Reading) -> Result<Options> {

@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::OnceLock;
 
 use clap::CommandFactory;
-use copartition::builder::{Builder, Defaults};
+use copartition::builder::Builder;
 use copartition::report::{Origin, label};
 use copartition::say::{Words, choices::clients_of_language};
 use copartition::scenario::preset::ALL as PRESETS;
@@ -160,11 +160,6 @@ impl Request {
     /// Whether the user set a field, or records did.
     pub fn sets(&self, field: &str) -> bool {
         self.builder.is_set(field)
-    }
-
-    /// The defaults of JSON, CSV and the exit status. The form without a command has the example's.
-    pub const fn defaults_for_programs(&self) -> Defaults {
-        if self.is_question { Defaults::Assumed } else { Defaults::Example }
     }
 
     /// Fails with the first issue that replaced a value. `columns` are those of the keys.

@@ -25,7 +25,7 @@ impl Layout<'_> {
     pub fn write(&self, document: &mut Document, words: &Words) {
         let voice = Voice::new(self.report, words).with_whole_names().with_client_ids(self.client_ids);
         let verdict = voice.verdict();
-        headline(document, self.report, &voice, verdict.tone.id(), words);
+        headline(document, self.report, &voice, words);
         document.hint(&self.hints.join(" "));
         document.findings(&voice.other_findings());
         for table in overviews(&voice, verdict.id) {
@@ -79,9 +79,9 @@ impl Layout<'_> {
     }
 }
 
-fn headline(document: &mut Document, report: &Report, voice: &Voice, tone: &str, words: &Words) {
-    let style = match tone {
-        "on" if !voice.has_reservation() => GREEN,
+fn headline(document: &mut Document, report: &Report, voice: &Voice, words: &Words) {
+    let style = match report.answer.tone.id() {
+        "on" => GREEN,
         "luck" => YELLOW,
         "off" => RED,
         _ => PLAIN,

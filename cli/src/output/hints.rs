@@ -1,8 +1,7 @@
 //! Says what an answer needs, assumes or ignores, as the arguments that change that.
 
-use copartition::builder::Defaults;
 use copartition::report::{Origin, Report};
-use copartition::say::Words;
+use copartition::say::{Voice, Words};
 use copartition::scenario::{Join, Panel, Scenario, Setting, TopicId};
 
 use super::panel::{self, Subject};
@@ -17,6 +16,9 @@ const MAX_NAMES: usize = 20;
 /// What to add to the command line for an answer, or for a fuller one.
 pub fn for_answer(request: &Request, scenario: &Scenario, report: &Report) -> Vec<String> {
     let words = &request.words;
+    if let Some([a, b]) = report.outlier_pair().filter(|_| request.builder.has_link() && !request.sets("pair")) {
+        return vec![words.with("cli.own.add", &[("flags", &format!("pair={},{}", a.id.id(), b.id.id()))], 1)];
+    }
     if !scenario.is_own {
         return Vec::from_iter((!request.builder.has_link()).then(|| words.text("cli.own.example")));
     }
@@ -93,7 +95,7 @@ pub fn missing(request: &Request, report: &Report) -> Option<String> {
     if report.answer.id == "no-keys" {
         let has_keys = report.keys.distinct > 0;
         return Some(if has_keys {
-            copartition::say::Voice::new(report, words).sentence().plain()
+            Voice::new(report, words).sentence().plain()
         } else {
             words.text("cli.needs.keys")
         });
@@ -106,33 +108,46 @@ pub fn needs(request: &Request, report: &Report, settings: &[Setting]) -> Option
     let (words, arguments) = (&request.words, Arguments::new(request, report));
     let flags =
         list(settings.iter().map(|&setting| arguments.text(setting, arguments.placeholder(setting))).collect())?;
-    let message = words.with("cli.needs.value", &[("flags", &flags)], 1);
-    let needs_client = settings.iter().any(|setting| matches!(setting, Setting::Client(_)));
-    Some(if needs_client { format!("{message} {}", words.text("cli.hint.client")) } else { message })
+    Some(asks_for(words, &flags, settings.iter().any(|setting| matches!(setting, Setting::Client(_)))))
+}
+
+pub fn asks_for(words: &Words, flags: &str, needs_client: bool) -> String {
+    let message = words.with("cli.needs.value", &[("flags", flags)], 1);
+    if needs_client { format!("{message} {}", words.text("cli.hint.client")) } else { message }
 }
 
 /// The arguments for these settings, such as `--partitions N --client ID`; `None` if there are none.
-pub fn wanted<'a>(request: &Request, report: &Report, settings: impl Iterator<Item = &'a Setting>) -> Option<String> {
+fn wanted<'a>(request: &Request, report: &Report, settings: impl Iterator<Item = &'a Setting>) -> Option<String> {
     let arguments = Arguments::new(request, report);
     list(settings.map(|&setting| arguments.text(setting, arguments.placeholder(setting))).collect())
 }
 
 /// Says on stderr what the output itself does not.
-pub fn print_notes(request: &Request, scenario: &Scenario, report: &Report, defaults: Defaults) {
+pub fn print_notes(request: &Request, scenario: &Scenario, report: &Report) {
     if report.observed.is_some() {
         note_choices(report, &request.words);
     } else if !request.sources.is_empty() && !scenario.data.is_empty() {
-        if defaults == Defaults::Example {
-            note_example_values(request, scenario, report);
-        }
         note_contradictions(request, report);
-    } else if report.is_single()
-        && report.settings.example_keys
-        && panel::subject(report.panel()) != Subject::Redis
-        && request.sets("a")
-    {
-        terminal::note(&request.words.text("cli.assumedKeys"));
     }
+}
+
+/// Names the assumptions of JSON or CSV on stderr. CSV has no place for a question, so a deciding value is an error there.
+pub fn name_assumptions(request: &Request, scenario: &Scenario, report: &Report, is_csv: bool) -> crate::Result {
+    let is_question = ["missing-value", "assumed-value"].contains(&report.answer.id);
+    if let Some(question) = needs(request, report, &report.deciding_values()).filter(|_| is_question) {
+        if is_csv {
+            return Err(question.into());
+        }
+        terminal::note(&question);
+    } else if !scenario.is_own && !request.builder.has_link() {
+        terminal::note(&request.words.text("cli.own.example").replace('`', ""));
+    } else {
+        let assumed = Voice::new(report, &request.words).assumed_values().plain();
+        if !assumed.is_empty() {
+            terminal::note(&assumed);
+        }
+    }
+    Ok(())
 }
 
 /// Says how to select another group or topic of the cluster output.
@@ -147,34 +162,6 @@ fn note_choices(report: &Report, words: &Words) {
             terminal::note(&words.with("cli.observed.choose", &[("field", field), ("list", &list)], 1));
         }
     }
-}
-
-/// Says which of the example's values are in JSON or CSV output.
-fn note_example_values(request: &Request, scenario: &Scenario, report: &Report) {
-    let arguments = Arguments::new(request, report);
-    let is_from_example =
-        |setting: &Setting| report.origin(*setting) != Origin::Observed && !request.sets(&arguments.field(*setting));
-    let settings = report.dependencies().into_iter().filter(is_from_example);
-    if let Some(flags) =
-        list(settings.filter_map(|setting| Some(arguments.text(setting, &value(scenario, report, setting)?))).collect())
-    {
-        terminal::note(&request.words.with("cli.assumed", &[("flags", &flags)], 1));
-    }
-}
-
-/// `None` for a setting that the others imply, as a client does its default key format.
-fn value(scenario: &Scenario, report: &Report, setting: Setting) -> Option<String> {
-    Some(match setting {
-        Setting::Partitions(id) => scenario.topic(id)?.partitions.get().to_string(),
-        Setting::Client(id) => scenario.topic(id)?.client.id().into(),
-        Setting::Schema(id) => scenario.topic(id)?.schema.to_string(),
-        Setting::Consumers => scenario.consumers.members.to_string(),
-        Setting::Assignor => report.settings.assignor_id().into(),
-        Setting::Masters => scenario.redis.masters.to_string(),
-        Setting::Pattern(TopicId::A) => format!("'{}'", scenario.redis.pattern_a),
-        Setting::Pattern(_) => format!("'{}'", scenario.redis.pattern_b),
-        Setting::Format(_) | Setting::Topics | Setting::Keys => return None,
-    })
 }
 
 /// Names the settings that the records' own partitions point to, if the answer uses others.

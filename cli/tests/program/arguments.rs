@@ -20,7 +20,11 @@ fn a_field_changes_the_check() {
 fn every_spelling_of_a_topic_gives_the_same_answer() {
     for spellings in [
         &["load -p 12 --client kcat --csv", "load 12 --client kcat --csv", "load my-topic:12:kcat - --csv"][..],
-        &["plan -p 12 --client kcat --csv", "plan 12:kcat --csv", "plan my-topic:12 --client kcat --csv"],
+        &[
+            "plan -p 12 --client kcat members=3 --csv",
+            "plan 12:kcat members=3 --csv",
+            "plan my-topic:12 --client kcat members=3 --csv",
+        ],
         &["key -p 12 --client kcat", "key -p orders:12:kcat", "partitions orders:12:kcat"],
         &["partitions a=6 b=8 a.client=kcat b.client=kcat", "partitions 6 payments:8 --client kcat"],
     ] {
@@ -95,11 +99,19 @@ fn shard_ranges_survive_an_equal_count() {
 }
 
 #[test]
-fn the_filter_names_what_it_assumes() {
+fn the_filter_requires_counts_and_schema_ids_and_names_the_default_client() {
+    for (args, flags) in [
+        ("", "Add a=N b=N."),
+        ("a=12 a.format=avro-string", "Add a.schema=N b=N."),
+        ("v1:origin=own&a=6&b=6&assumed=b", "Add b=N."),
+    ] {
+        let ended = run(&format!("partitions {args}"), Some(b"x\n"));
+        assert!(ended.status == 2 && ended.out.is_empty() && ended.said.contains(flags), "{args}: {}", ended.said);
+    }
     let said = |args| run(args, Some(b"x\n")).said;
-    assert!(said("partitions a=12 a.format=avro-string").contains("Assuming a.schema=1 b=8."));
     assert!(said("partitions 6 8 b.client=debezium").contains("b.format=pattern"));
-    assert_eq!([said("partitions a=6 b=8"), said("partitions v1:")], ["", ""]);
+    assert!(said("partitions 6:kcat 8").starts_with("note: Assuming b.client=java."));
+    assert_eq!([said("partitions 6 8 --client java"), said("partitions v1:")], ["", ""]);
 }
 
 #[test]

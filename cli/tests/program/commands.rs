@@ -10,14 +10,14 @@ use crate::{command, json, out, run};
 
 #[test]
 fn lookups_print_one_line_per_key() {
-    assert_eq!(out("key user-42 --partitions 12", None), "4\n");
-    assert_eq!(out("key --partitions 6", Some(b"BBCA\nUNVR")), "0\n3\n");
+    assert_eq!(out("key user-42 --partitions 12:java", None), "4\n");
+    assert_eq!(out("key --partitions 6:java", Some(b"BBCA\nUNVR")), "0\n3\n");
     assert_eq!(out("slot foo {foo}x session:9f8a", None), "12182\n12182\n12296\n");
     assert!(run("slot -", Some(b"foo\r\n")).said.starts_with("warning: "));
-    let rejected = run("key 7 x --partitions 6 --format long", None);
+    let rejected = run("key 7 x --partitions 6:java --format long", None);
     assert_eq!((rejected.out.as_str(), rejected.status), ("5\n\\N\n", 2));
     assert_eq!(out("partitions --partitions 8", Some(b"BBCA\n")), "2\n");
-    assert_eq!(out("partitions t3=6 t3.format=long", Some(b"7\nx\n")), "3\t3\t5\n\\N\t\\N\t\\N\n");
+    assert_eq!(out("partitions v1: t3=6 t3.format=long", Some(b"7\nx\n")), "3\t3\t5\n\\N\t\\N\t\\N\n");
 }
 
 #[test]
@@ -70,7 +70,8 @@ fn one_topic_has_nothing_of_the_example() {
     assert_eq!(report["consumers"]["idle"], 3);
     for panel in Panel::ALL {
         for form in ["", "--csv", "--markdown", "--lang id"] {
-            let text = out(&format!("--partitions 3 panel={} {form}", panel.id()), keys);
+            let text =
+                out(&format!("--partitions 3 --client java members=3 masters=3 panel={} {form}", panel.id()), keys);
             assert!(!["market", "notif", "BBCA"].iter().any(|name| text.contains(name)), "{text}");
             assert!(text.matches("\n- my-topic").count() < 2, "{text}");
         }
@@ -79,7 +80,7 @@ fn one_topic_has_nothing_of_the_example() {
 
 #[test]
 fn expect_checks_every_topic() {
-    assert_eq!(run("a=6 b=6 t3=6 --expect aligned", None).status, 0);
+    assert_eq!(run("v1: a=6 b=6 t3=6 --expect aligned", None).status, 0);
     assert_eq!(run("a=6 b=6 t3=4 join=none --expect aligned", None).status, 0);
     let ended = run("a=6 b=6 t3=4 t3.name=refunds --expect aligned", None);
     assert!(ended.status == 1 && ended.said.contains("refunds (partition count)"), "{}", ended.said);
@@ -89,7 +90,7 @@ fn expect_checks_every_topic() {
 #[test]
 fn closed_output_does_not_hide_a_failed_check() {
     for form in ["", "--csv", "--json"] {
-        let mut child = command(&format!("--expect aligned {form}")).spawn().unwrap();
+        let mut child = command(&format!("--a 6 --b 8 --expect aligned {form}")).spawn().unwrap();
         drop((child.stdout.take(), child.stderr.take()));
         child.stdin.as_mut().unwrap().write_all(b"a\nb\n").unwrap();
         assert_eq!(child.wait().unwrap().code(), Some(1), "{form}");
@@ -97,14 +98,22 @@ fn closed_output_does_not_hide_a_failed_check() {
 }
 
 #[test]
-fn example_values_are_named_with_their_flags() {
-    let said = |args| run(&format!("{args} --json"), Some(b"user-1\n")).said;
-    assert!(said("--a 3 --a-client java").contains("--b 8 --consumers 3 --b-client java"));
-    assert!(said("--client java panel=consumers").contains(": --partitions 6 --consumers 3 assignor=range\n"));
-    assert!(said("panel=redis").contains("redis.a='market:<key>'"));
-    assert!(!said("--partitions 6 --client java").contains("note:"));
-    assert!(run("--partitions 6 panel=load --json", None).said.contains("the example’s keys are used"));
-    assert!(out("aligned", Some(b"user-1\n")).contains("Assumed from the example: two topics, 6 partitions"));
+fn json_and_csv_ask_for_a_deciding_value_and_name_any_other() {
+    let keys = Some(&b"user-1\n"[..]);
+    for (args, id, flags) in [
+        ("--a 3 --b 3 --a-client java", "missing-value", "Add --b-client ID."),
+        ("--partitions 2 --consumers 1 panel=consumers rows=x;y;z --lang en", "assumed-value", "Add --client ID."),
+    ] {
+        let keys = keys.filter(|_| !args.contains("rows="));
+        assert_eq!(json(args, keys)["answer"]["id"], id, "{args}");
+        assert!(run(&format!("{args} --json"), keys).said.contains(flags), "{args}");
+        let csv = run(&format!("{args} --csv"), keys);
+        assert!(csv.status == 2 && csv.out.is_empty() && csv.said.contains(flags), "{args}: {}", csv.said);
+    }
+    let lookup = run("--partitions 6 --csv", keys);
+    assert!(lookup.status == 0 && lookup.said.contains("the Java client"), "{}", lookup.said);
+    assert!(run("panel=load --json", None).said.contains("This is the built-in example."));
+    assert_eq!(json("--partitions 6 --client java panel=load", None)["answer"]["id"], "no-keys");
 }
 
 #[test]
@@ -115,7 +124,8 @@ fn many_redis_keys_are_summed_by_master() {
 
 #[test]
 fn an_outlier_gets_its_fix_and_no_hint_is_repeated() {
-    let text = out("v1: a=6 b=6 t3=6 t3.client=sarama panel=consumers", None);
+    assert!(out("v1: a=6 b=6 t3=6 t3.client=sarama", None).contains("pair=a,t3"));
+    let text = out("consumers 6:java 6:java 6:sarama -n 3 --joined --keys -", Some(b"x\ny\nz\n"));
     assert!(text.contains("do not always put a key") && text.contains("NewMurmur2Partitioner"), "{text}");
     let text = out("v1: b=6 a.client=java-round-robin b.client=java-round-robin panel=load", None);
     assert_eq!(text.matches("No key has a fixed partition").count(), 1, "{text}");
@@ -132,7 +142,7 @@ fn streamed_csv_equals_the_whole_table() {
         let form = CsvForm { line_end: "\n", for_sheets: false };
         let whole = voice.csv(&voice.first_table(usize::MAX).unwrap(), true, &|row| scenario.rows.name(row), form);
         assert!(
-            out(&format!("{fields} --csv --form csv --weight 2"), Some(keys.as_bytes())).as_bytes() == whole,
+            out(&format!("v1:{fields} --csv --form csv --weight 2"), Some(keys.as_bytes())).as_bytes() == whole,
             "{fields}"
         );
     }

@@ -100,7 +100,7 @@ fn every_name_of_a_client_gives_what_the_library_gives() {
             let [a, b] = [six, eight].map(|count| text(client.place(key.as_deref(), count)));
             format!("{a}\t{b}\n")
         };
-        let args = ["--null", "NULL", "--a-client", id, "--b-client", id, "a.format=hex", "b.format=hex"];
+        let args = ["v1:", "--null", "NULL", "--a-client", id, "--b-client", id, "a.format=hex", "b.format=hex"];
         let input = input.replace("\\N", "NULL");
         assert_eq!(lines(&args, &input), keys.iter().map(line).collect::<String>(), "{id}");
     }
@@ -147,7 +147,7 @@ fn what_no_key_alone_decides_is_refused_with_its_reason() {
 
 #[test]
 fn keys_that_a_format_cannot_take_have_no_partition_and_are_counted() {
-    let Output { stdout, stderr, status } = filter(&["a=6", "b=8", "a.format=long"], "7\nBBCA\nBBRI\n");
+    let Output { stdout, stderr, status } = filter(&["6:java", "8:java", "a.format=long"], "7\nBBCA\nBBRI\n");
     let (out, said) = (String::from_utf8(stdout).unwrap(), String::from_utf8(stderr).unwrap());
     assert!(status.success() && out.lines().count() == 3 && out.ends_with("\n\\N\t\\N\n\\N\t\\N\n"), "{out}");
     assert_eq!(said, "warning: a.format: Skipped 2 keys, starting with “BBCA”: not a valid number for this format.\n");

@@ -127,7 +127,7 @@ fn unrecognised_text_is_named_but_not_printed() {
                 && !ended.said.contains("hunter2")
         );
     }
-    for args in ["--form raw", "--no-header", "key --partitions 3", "slot", "partitions"] {
+    for args in ["--form raw", "--no-header", "key --partitions 3:java", "slot", "partitions 3"] {
         assert_eq!(run(args, text).status, 0, "{args}");
     }
 }
@@ -145,7 +145,7 @@ fn a_secret_in_an_unused_column_is_in_no_output() {
         let secret = format!("Zq{:x}", rng.next());
         let rows = (1..6).map(|n| row.replace('#', &n.to_string()).replace('§', &format!("{secret}{n}")));
         let input = header.to_owned() + &rows.collect::<String>();
-        for format in ["", "--json", "--csv", "--markdown panel=load"] {
+        for format in ["", "--json", "v1: --csv", "--markdown panel=load"] {
             let ended = run(format, Some(input.as_bytes()));
             assert!(ended.status == 0 && !(ended.out + &ended.said).contains(&secret), "{format}: {input}");
         }
@@ -163,7 +163,11 @@ fn ambiguous_columns_are_resolved_or_reported() {
 #[test]
 fn configuration_cannot_pass_a_check_by_default() {
     let status = |args: &str, config: &str| {
-        run(&format!("--a 6 --b 6 rows=k panel=mapping --expect aligned {args}"), Some(config.as_bytes())).status
+        run(
+            &format!("--a 6 --b 6 --b-client java rows=k panel=mapping --expect aligned {args}"),
+            Some(config.as_bytes()),
+        )
+        .status
     };
     assert_eq!(status("", "partitioner.class=com.acme.TenantPartitioner"), 1);
     assert_eq!(status("", "bootstrap.servers=b:9092\nacks=all"), 2);

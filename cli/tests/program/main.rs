@@ -2,6 +2,7 @@
 
 mod arguments;
 mod causes;
+mod checks;
 mod cluster_output;
 mod commands;
 mod crossslot;
@@ -16,6 +17,7 @@ mod input;
 mod inspect;
 mod kcat;
 mod odd_values;
+mod one_answer;
 mod one_verdict;
 mod open;
 mod own;
@@ -165,7 +167,7 @@ fn packed_files_are_opened() {
     // As Excel shows them.
     let keys: Vec<_> = read.out.lines().skip(1).map(|row| row.split(',').next().unwrap()).collect();
     assert_eq!(keys, ["00042", "00007", "100234"]);
-    let since = out("--csv a.key=since+region b.key=since+region", Some(&book));
+    let since = out("v1: --csv a.key=since+region b.key=since+region", Some(&book));
     for row in ["2026-01-05", "2026-01-06T14:10:00", "09:30:00", "|medan, \"\"old\"\"\""] {
         assert!(since.contains(row), "{row} in {since}");
     }
@@ -210,6 +212,7 @@ fn what_is_not_known_is_an_error_with_the_nearest_names() {
         ("--partitions 3 --expect aligned", "needs at least two topics"),
         ("key 7 --partitions 3 --client debezium", "--format text"),
         ("key a", "--partitions"),
+        ("key a --partitions 3", "Add --client ID."),
         ("key a --partitions 3 --client kafka-go", "With kafka-go-round-robin, the partition cannot"),
         ("key a --partitions 3 --format avro-string", "--schema"),
     ] {
@@ -233,7 +236,7 @@ fn a_pipe_without_keys_is_no_example() {
     let ended = run("v1:", Some(b""));
     assert!(ended.status == 0 && !ended.out.contains("BBCA"), "{}", ended.out);
     // The rules hang on no keys.
-    assert_eq!(run("a=6 b=6 --expect aligned", Some(b"")).status, 0);
+    assert_eq!(run("v1:b=6 --expect aligned", Some(b"")).status, 0);
     assert_eq!(run("a=6 b=8 --expect aligned", Some(b"")).status, 1);
 }
 

@@ -5,7 +5,7 @@ use std::{fs, rc::Rc};
 use copartition::{
     input::snapshot::{self, Offsets},
     partitioner::{PartitionCount, Placement, catalog::resolve},
-    report::{Report, report},
+    report::{Reason, Report, report},
     rng::SplitMix64,
     say::{Voice, Words},
     scenario::{Given, Lang, Panel, Seen, Sighting, Table, TopicId, Weight, link},
@@ -210,7 +210,10 @@ fn files_pastes_and_snapshots_give_the_true_verdict_in_either_order() {
                 assert!(Voice::new(&page, &words).conditional().markdown("", None).contains(phrase), "{case}");
             }
             for panel in [Panel::Mapping, Panel::Alignment, Panel::Trace] {
-                assert_eq!(pasted(topics, panel).answer.tone, tone, "{case} in {panel:?}");
+                let answer = pasted(topics, panel).answer;
+                // Trace is about one key, which can match by chance.
+                let is_chance = panel == Panel::Trace && answer.reason == Some(Reason::ByChance);
+                assert_eq!(if is_chance { "off" } else { answer.tone.id() }, tone, "{case} in {panel:?}");
             }
             for panel in [Panel::Consumers, Panel::Records].into_iter().filter(|_| status != 0) {
                 assert_ne!(pasted(topics, panel).answer.tone, "on", "{case} in {panel:?}");

@@ -40,18 +40,18 @@ fn counts_alone_get_an_answer_without_traffic() {
 }
 
 #[test]
-fn an_assumption_behind_expect_is_a_warning_and_with_strict_an_error() {
+fn expect_cannot_pass_on_an_assumption() {
     let java = "--a 12 --b 12 --a-client java --b-client java";
-    for (args, statuses) in [
-        ("--a 12 --b 12", [0, 2]),
-        ("--a 8", [0, 2]),
-        ("--a 6 --b 8", [1, 1]),
-        (java, [0, 0]),
-        (&format!("{java} a.format=avro-string b.format=avro-string"), [0, 2]),
-        ("aligned", [0, 0]),
+    for (args, status) in [
+        ("--a 12 --b 12", 2),
+        ("--a 8", 2),
+        ("--a 6 --b 8", 1),
+        (java, 0),
+        (&format!("{java} a.format=avro-string b.format=avro-string"), 2),
+        ("aligned", 0),
     ] {
-        let [lenient, strict] = ["", "--strict"].map(|flag| run(&format!("{args} --expect aligned {flag}"), None));
-        assert_eq!([lenient.status, strict.status], statuses, "{args}");
-        assert_eq!(lenient.said.contains("assumed values"), strict.status == 2, "{args}");
+        let ended = run(&format!("{args} --expect aligned"), None);
+        assert_eq!(ended.status, status, "{args}");
+        assert_eq!(ended.said.contains("was not given"), status == 2, "{args}");
     }
 }

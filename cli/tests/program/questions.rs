@@ -148,16 +148,17 @@ fn a_redis_command_keeps_its_keys_and_drops_its_values() {
 }
 
 #[test]
-fn a_file_with_the_name_of_a_command_is_still_read() {
+fn a_command_wins_over_a_file_of_its_name() {
     let folder = tempfile::tempdir().unwrap();
     fs::create_dir(folder.path().join("redis")).unwrap();
     let run = |args: &str| finish(command(args).current_dir(folder.path()), None);
     for name in ["load", "join"] {
         fs::write(folder.path().join(name), "BBCA\nUNVR\n").unwrap();
-        for args in [format!("{name} --a 6 --b 8 --csv"), format!("--a 6 --b 8 --csv {name}")] {
+        for args in [format!("./{name} --a 6 --b 8 --csv"), format!("--a 6 --b 8 --csv {name}")] {
             assert!(run(&args).out.contains("\nBBCA,0,2,"), "{args}");
         }
     }
+    assert_eq!(run("join 6 8 --expect aligned").status, 1);
     assert!(run("redis MGET cart:1 user:1").out.starts_with("CROSSSLOT"));
 }
 

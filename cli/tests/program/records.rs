@@ -43,7 +43,10 @@ fn a_partial_sample_is_called_partial_and_gets_no_verdict_on_load() {
     for (records, reason) in
         [(first_seven, "covers 7 of 12"), (sample(|_| true, 100), "cut off at 100 records per partition")]
     {
-        assert_eq!(json("panel=load", Some(&records))["answer"], json!({"id": "partial-sample", "tone": "random"}));
+        assert_eq!(
+            json("panel=load", Some(&records))["answer"],
+            json!({"id": "partial-sample", "tone": "random", "reason": null})
+        );
         assert!(out("panel=load", Some(&records)).contains(reason));
     }
     assert_eq!(json("panel=load", Some(&sample(|_| true, usize::MAX)))["answer"]["id"], "even-load");

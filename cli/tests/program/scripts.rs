@@ -1,5 +1,6 @@
 //! What scripts rely on. The recordings in `released` are from the CLIs of de58252 to d94d3ae6, and hold no guess: where one could be
-//! made, a call names the key, the weight, the hash tag and each key family.
+//! made, a call names the key, the weight, the hash tag and each key family. One that relied on the example's values or on the Java
+//! client has the changelog's upgrade step.
 
 use std::fs;
 

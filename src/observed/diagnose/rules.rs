@@ -167,7 +167,7 @@ fn rank(finding: &Finding) -> Rank {
         (Tone::Good, FindingPanel::Consumers) => Rank::GroupClear,
         (_, FindingPanel::Mapping | FindingPanel::Producer) => Rank::Background,
         (Tone::Good, _) => Rank::Clear,
-        (Tone::Undecided, _) => Rank::Undecided,
+        (Tone::Undecided | Tone::None, _) => Rank::Undecided,
     }
 }
 

@@ -27,6 +27,8 @@ pub(crate) struct Doubts {
     pub doubled: u32,
     /// The busiest consumer's share of a stated rate, over its stated capacity. The rate is that of the planned topic.
     pub utilization: Option<f64>,
+    /// Whether that rate exceeds the capacity of all consumers together.
+    pub is_too_small: bool,
     /// Whether the group reads no other topic.
     pub has_one_topic: bool,
     /// The default of the producers' library, if the assignor is assumed and that one splits a join or overloads a consumer.
@@ -61,6 +63,11 @@ impl Doubts {
         Ok(Self {
             doubled: counts.iter().filter(|count| **count >= 2 * group.partitions_each[0]).count() as u32,
             utilization,
+            is_too_small: scenario
+                .plan
+                .rate
+                .zip(scenario.plan.capacity)
+                .is_some_and(|(rate, capacity)| rate.thousandths() > capacity.thousandths() * u64::from(group.members)),
             has_one_topic: scenario.single,
             other_default,
         })

@@ -1,6 +1,6 @@
 //! A topic's load with all its traffic: the records with a fixed partition, and those that the producer spreads.
 //!
-//! The public fields of a report cover only the former. Text, charts and fixes read [`Overall`].
+//! The numbers in a report's public fields cover only the former. The verdict, text, CSV, charts and fixes read [`Overall`].
 
 use alloc::{string::String, vec, vec::Vec};
 use core::ops::Deref;

@@ -99,7 +99,8 @@ pub(super) fn report(traffic: &Traffic, max_rows: Option<usize>) -> TopicLoad {
         seen_null_keys: None,
     };
     let with_spread = overall::add_spread(&keyed, traffic).map(Box::new);
-    TopicLoad { overall: OverallSummary::of(with_spread.as_deref().unwrap_or(&keyed)), with_spread, ..keyed }
+    let all = with_spread.as_deref().unwrap_or(&keyed);
+    TopicLoad { overall: OverallSummary::of(all), verdict: all.verdict, with_spread, ..keyed }
 }
 
 /// `busiest_key` is the heaviest key of the busiest partition.

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, PanelModel, Policy, Report, ReportUpdate, Resumable, Sign, Signed,
+    Answer, Context, PanelModel, Policy, Report, ReportUpdate, Resumable,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -32,10 +32,10 @@ pub(crate) enum AlignmentAnswer {
     Compared(MappingAnswer),
 }
 
-impl From<AlignmentAnswer> for Signed {
+impl From<AlignmentAnswer> for Answer {
     fn from(answer: AlignmentAnswer) -> Self {
         match answer {
-            AlignmentAnswer::OneTopic => Self::undecided("one-topic").with_sign(Sign::None),
+            AlignmentAnswer::OneTopic => Self::undecided("one-topic").unsigned(),
             AlignmentAnswer::NotJoined => Self::undecided("not-joined"),
             AlignmentAnswer::Compared(answer) => answer.into(),
         }

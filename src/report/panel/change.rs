@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, rc::Rc, vec::Vec};
 
 use super::{
-    Context, Fix, FixVerifier, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Answer, Context, Fix, FixVerifier, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -114,7 +114,7 @@ pub(crate) enum ChangeAnswer {
     KeysMove,
 }
 
-impl From<ChangeAnswer> for Signed {
+impl From<ChangeAnswer> for Answer {
     fn from(answer: ChangeAnswer) -> Self {
         match answer {
             ChangeAnswer::NeedsKeys => Self::NEEDS_KEYS,
@@ -205,7 +205,7 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     let scenario = verifier.scenario;
     // The default, twice the current count, is only an illustration. It must not end up in a command that cannot be undone.
     let is_new_count_assumed = scenario.is_own && scenario.change.count.is_none();
-    if is_new_count_assumed || report.answer != Signed::from(ChangeAnswer::KeysMove).answer {
+    if is_new_count_assumed || !report.answer.is(ChangeAnswer::KeysMove) {
         return Ok(Vec::new());
     }
     let id = scenario.change.topic();

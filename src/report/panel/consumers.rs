@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Fix, PanelModel, Policy, Report, Sign, Signed,
+    Answer, Context, Fix, PanelModel, Policy, Report,
     mapping::{self, MappingAnswer},
 };
 use crate::{
@@ -28,7 +28,10 @@ pub(super) const MODEL: PanelModel = PanelModel {
         together @ (ConsumersAnswer::KeysTogether | ConsumersAnswer::EqualPartitions)
             if report.settings.is_joined_by_key() && depends_on_history(report) =>
         {
-            Signed::risk(Signed::from(together).answer.id)
+            Answer::risk(Answer::from(together).id)
+        }
+        unequal @ ConsumersAnswer::UnequalPartitions if report.group_doubts.has_headroom() => {
+            Answer::good(Answer::from(unequal).id)
         }
         answer => answer.into(),
     },
@@ -81,14 +84,14 @@ pub(crate) enum ConsumersAnswer {
 }
 
 // Stored lessons ask for these ids, in which a "member" is a consumer, and a "pair" is one key in both topics.
-impl From<ConsumersAnswer> for Signed {
+impl From<ConsumersAnswer> for Answer {
     fn from(answer: ConsumersAnswer) -> Self {
         match answer {
             ConsumersAnswer::NoKeys => Self::NO_KEYS,
             ConsumersAnswer::ShareGroup => Self::good("members-share"),
             ConsumersAnswer::ShareGroupBreaksJoin => Self::problem("pairs-shared"),
             ConsumersAnswer::IdleConsumers => Self::problem("idle-members"),
-            ConsumersAnswer::SingleKey => Self::good("placed").with_sign(Sign::None),
+            ConsumersAnswer::SingleKey => Self::good("placed").unsigned(),
             ConsumersAnswer::HotConsumer => Self::problem("hot-member"),
             ConsumersAnswer::Balanced => Self::good("even-members"),
             ConsumersAnswer::Unassigned(answer) => answer.into(),
@@ -126,10 +129,9 @@ fn answer_under(report: &Report, policy: Policy) -> ConsumersAnswer {
 fn without_keys(report: &Report, policy: Policy) -> ConsumersAnswer {
     let group = &report.consumers;
     let [fewest, most] = group.partitions_each;
-    let is_split = group.co_located_partitions < group.common_partitions || group.split.is_some();
     if dependency::counts_differ_under(report, policy) {
         ConsumersAnswer::CountsDiffer
-    } else if is_split && report.settings.is_joined_by_key() {
+    } else if group.splits_partitions() && report.settings.is_joined_by_key() {
         ConsumersAnswer::PartitionsSplit
     } else if group.idle > 0 {
         ConsumersAnswer::IdleConsumers
@@ -209,7 +211,12 @@ fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
         _ => Need::Fix,
     };
     let group = [Need::Result.of(Setting::Consumers), assignor.of(Setting::Assignor)];
-    [dependency::counts(&topics), producers, group.into()].concat()
+    let mut all = [dependency::counts(&topics), producers, group.into()].concat();
+    if report.group_doubts.is_too_small {
+        // It is overloaded with any producer and assignor.
+        all.iter_mut().filter(|one| one.need == Need::Verdict).for_each(|one| one.need = Need::Fix);
+    }
+    all
 }
 
 /// The co-partitioning fixes that help with the answer.

@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable, Signed,
+    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable,
     plan::{self, PlanAnswer},
 };
 use crate::report::{
@@ -54,7 +54,7 @@ pub(crate) enum LagAnswer {
     NoLag,
 }
 
-impl From<LagAnswer> for Signed {
+impl From<LagAnswer> for Answer {
     fn from(answer: LagAnswer) -> Self {
         match answer {
             LagAnswer::NotEvaluated(answer) => answer.into(),

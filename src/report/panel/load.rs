@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Answer, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
     producer::{self, ProducerAnswer},
     when_report_is_built,
 };
@@ -124,7 +124,7 @@ pub(crate) enum LoadAnswer {
     Measured(SkewKind),
 }
 
-impl From<LoadAnswer> for Signed {
+impl From<LoadAnswer> for Answer {
     fn from(answer: LoadAnswer) -> Self {
         match answer {
             LoadAnswer::NoKeys => Self::NO_KEYS,

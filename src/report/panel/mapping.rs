@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Fix, PanelModel, Policy, Report, Sign, Signed};
+use super::{Answer, Fix, PanelModel, Policy, Report};
 use crate::{
     report::{
         dependency::{self, Dependency, Need},
@@ -32,12 +32,12 @@ pub(crate) enum MappingAnswer {
     Verdict(VerdictKind),
 }
 
-impl From<MappingAnswer> for Signed {
+impl From<MappingAnswer> for Answer {
     fn from(answer: MappingAnswer) -> Self {
         match answer {
             MappingAnswer::NoKeys => Self::NO_KEYS,
             MappingAnswer::NotComputed => Self::undecided("not-computed"),
-            MappingAnswer::Placed => Self::good("placed").with_sign(Sign::None),
+            MappingAnswer::Placed => Self::good("placed").unsigned(),
             // `NotNeeded`: this kind of join does not require co-partitioning.
             MappingAnswer::Verdict(kind @ (VerdictKind::Aligned | VerdictKind::NotNeeded)) => Self::good(kind.id()),
             MappingAnswer::Verdict(kind @ VerdictKind::AlignedByLuck) => Self::risk(kind.id()),
@@ -95,8 +95,8 @@ pub(super) fn dependencies(report: &Report, policy: Policy, need: Need) -> Vec<D
 /// The co-partitioning fixes, if the answer is a problem. They concern topics A and B, so none helps if another topic is at fault.
 pub(super) fn offered_fixes(report: &Report) -> Vec<&Fix> {
     // `TopicsDiffer` means that a topic other than A and B is not co-partitioned.
-    let is_about_other_topics = report.answer == Signed::from(MappingAnswer::Verdict(VerdictKind::TopicsDiffer)).answer;
-    if !report.answer.is_problem() || is_about_other_topics {
+    let is_about_other_topics = report.answer.is(MappingAnswer::Verdict(VerdictKind::TopicsDiffer));
+    if !report.answer.is_problem_of_pair() || is_about_other_topics {
         return Vec::new();
     }
     report.verdict.fixes.iter().collect()

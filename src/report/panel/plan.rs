@@ -6,7 +6,7 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Signed,
+    Answer, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -74,7 +74,7 @@ pub(crate) enum PlanAnswer {
     Recommends(PlanAction),
 }
 
-impl From<PlanAnswer> for Signed {
+impl From<PlanAnswer> for Answer {
     fn from(answer: PlanAnswer) -> Self {
         match answer {
             PlanAnswer::NeedsKeys => Self::NEEDS_KEYS,
@@ -106,16 +106,18 @@ pub(crate) fn assumes_even_load(plan: &PlanReport) -> bool {
 
 /// Whether the recommended count leaves the busiest consumer above the [`TARGET`] share of its capacity.
 pub(crate) fn is_tight(plan: &PlanReport) -> bool {
-    // Capacity and load are both fractions of the topic's traffic.
-    let Some(consumer_capacity) = plan.capacity_share else { return false };
-    let Outcome { count: partitions, consumers, share: measured_busiest_load, .. } = plan.recommended;
-    let busiest_load = if assumes_even_load(plan) {
-        let most_partitions_per_consumer = partitions.div_ceil(consumers);
-        f64::from(most_partitions_per_consumer) / f64::from(partitions)
-    } else {
-        measured_busiest_load
-    };
-    busiest_load > consumer_capacity * TARGET * (1.0 + EPSILON)
+    utilization(plan, plan.recommended).is_some_and(|utilization| utilization > TARGET * (1.0 + EPSILON))
+}
+
+/// The busiest consumer's share of its capacity today; `None` for a new topic.
+pub(crate) fn current_utilization(plan: &PlanReport) -> Option<f64> {
+    utilization(plan, plan.current?)
+}
+
+/// Like [`Outcome::utilization`], but on an even load where the plan assumes one.
+fn utilization(plan: &PlanReport, Outcome { count, consumers, share, .. }: Outcome) -> Option<f64> {
+    let even_share = f64::from(count.div_ceil(consumers)) / f64::from(count);
+    Some(if assumes_even_load(plan) { even_share } else { share } / plan.capacity_share?)
 }
 
 /// The partition counts, the group, and the planned topic's producer, which has this `need` if the plan uses the load of the keys.
@@ -164,7 +166,7 @@ fn needs_partition_count(report: &Report, topic: TopicId) -> bool {
     }
 }
 
-/// The fix that carries out the headline, and after it the plan's options.
+/// The fix that carries out the headline, and after it the plan's options. A selected count that leaves an overload is last.
 fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     let Some(plan) = &report.plan else { return Ok(Vec::new()) };
     let outcome = tried_count(plan).or(count_worth_proposing(plan));
@@ -175,7 +177,11 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
     let mut fixes = verified_fixes(verifier, report, outcome, &options)?;
     for fix in &mut fixes {
         let is_headline = matches!(fix.id, FixKind::CreateTopic | FixKind::Rollout);
-        fix.rank = if is_headline { 0 } else { fix.rank + 1 };
+        fix.rank = match is_headline {
+            true if tries_too_little(plan) => Disruption::High as u32 + 2,
+            true => 0,
+            false => fix.rank + 1,
+        };
     }
     fixes.order_by_key(|fix| fix.rank);
     Ok(fixes)
@@ -185,6 +191,12 @@ fn fixes(verifier: &FixVerifier, report: &Report) -> Resumable<Vec<Fix>> {
 pub(crate) fn tried_count(plan: &PlanReport) -> Option<Outcome> {
     let known = [plan.current, count_worth_proposing(plan)];
     plan.selected.filter(|selected| known.iter().flatten().all(|outcome| outcome.count != selected.count))
+}
+
+/// Whether the partition count that the user selected leaves a consumer above its capacity, and an option does not.
+pub(crate) fn tries_too_little(plan: &PlanReport) -> bool {
+    tried_count(plan).and_then(|tried| utilization(plan, tried)) > Some(1.0 + EPSILON)
+        && plan.options.iter().any(|option| option.enough)
 }
 
 /// The first fix of the join, if it also gives the planned topic the recommended partition count.

@@ -6,8 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Finding, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
-    when_report_is_built,
+    Answer, Context, Finding, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, when_report_is_built,
 };
 use crate::report::{
     dependency::{self, Dependency, Need},
@@ -17,16 +16,22 @@ use crate::report::{
 use crate::{
     judge::{join::Join, topic::Fault},
     observed::diagnose::FindingKind,
+    report::Reason,
     report::evidence::{self, Candidate, Found, JoinSeen, JudgedPair},
     scenario::{Setting, TopicId},
+    tone::Tone,
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| {
-        let signed = Signed::from(answer(report));
+        let answer = Answer::from(answer(report));
         let refutes_count = TopicId::PAIR.into_iter().any(|topic| report.count_above_stated(topic).is_some());
-        if refutes_count && signed.sign == Sign::Clear { signed.with_sign(Sign::Reserved) } else { signed }
+        if refutes_count && answer.tone == Tone::Good {
+            answer.because(Reason::HigherCount, Tone::Risk)
+        } else {
+            answer
+        }
     },
     dependencies,
     offered_fixes,
@@ -66,10 +71,10 @@ pub(crate) enum ProducerAnswer {
 }
 
 // Stored lessons ask for these ids, in which a "rule" is a partitioner, and a "writer" is a producer.
-impl From<ProducerAnswer> for Signed {
+impl From<ProducerAnswer> for Answer {
     fn from(answer: ProducerAnswer) -> Self {
         match answer {
-            ProducerAnswer::NoRecords => Self::undecided("nothing-seen").with_sign(Sign::None),
+            ProducerAnswer::NoRecords => Self::undecided("nothing-seen").unsigned(),
             ProducerAnswer::NoKeys => Self::NO_KEYS,
             ProducerAnswer::TooFewKeys => Self::undecided("few-records"),
             ProducerAnswer::NoPartitionerFits => Self::undecided("no-rule"),

@@ -4,7 +4,7 @@
 
 use alloc::{boxed::Box, vec::Vec};
 
-use super::{Context, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Signed, when_report_is_built};
+use super::{Answer, Context, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, when_report_is_built};
 use crate::report::{
     TopicSettings,
     dependency::{self, Dependency, Need},
@@ -100,7 +100,7 @@ pub(crate) enum RecordsAnswer {
     StaleValue,
 }
 
-impl From<RecordsAnswer> for Signed {
+impl From<RecordsAnswer> for Answer {
     fn from(answer: RecordsAnswer) -> Self {
         match answer {
             RecordsAnswer::NoKeys => Self::NO_KEYS,

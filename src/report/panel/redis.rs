@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Finding, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Sign, Signed,
+    Answer, Context, Finding, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
     when_report_is_built,
 };
 use crate::judge::balance as judge;
@@ -14,18 +14,20 @@ use crate::observed::{
     SourceKind,
     diagnose::{FindingKind, Wording},
 };
-use crate::redis::answer::Reason;
+use crate::redis::answer::Reason as ReplyReason;
 use crate::report::fix::{FixKind, Regression, Risk, Target, edit};
 use crate::report::{
+    Reason,
     dependency::{Dependency, Need},
     fix::is_clearly_lower,
     redis::{self, RedisReport, TagFlaw, TaggingReport},
 };
 use crate::scenario::{Setting, TopicId, link};
+use crate::tone::Tone;
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
-    answer: signed,
+    answer: with_tone_of_headline,
     dependencies,
     fixes,
     offered_fixes,
@@ -98,7 +100,7 @@ pub(crate) enum RedisAnswer {
     HasObstacle,
 }
 
-impl From<RedisAnswer> for Signed {
+impl From<RedisAnswer> for Answer {
     fn from(answer: RedisAnswer) -> Self {
         match answer {
             RedisAnswer::CommandsAccepted => Self::good("answered"),
@@ -113,40 +115,40 @@ impl From<RedisAnswer> for Signed {
             RedisAnswer::NoKeys => Self::NO_KEYS,
             RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
             RedisAnswer::GuessedGroups => Self::undecided("one-slot"),
-            RedisAnswer::AsksForPart => Self::undecided("placed").with_sign(Sign::None),
+            RedisAnswer::AsksForPart => Self::undecided("placed").unsigned(),
             RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven) => {
                 Self::problem("uneven-masters")
             }
-            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good("placed").with_sign(Sign::None),
+            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good("placed").unsigned(),
             RedisAnswer::LiteralKeys(Balance::Even) => Self::good("even-masters"),
             RedisAnswer::LiteralKeys(Balance::HotTag) => Self::problem("hot-tag"),
         }
     }
 }
 
-fn signed(report: &Report) -> Signed {
-    let answer = answer(report);
+/// The answer, with the tone of the tag or the groups if the headline is about those.
+fn with_tone_of_headline(report: &Report) -> Answer {
+    let kind = answer(report);
+    let answer = Answer::from(kind);
     if let Some(objection) = objection(report) {
-        let sign = match objection.flaw {
-            TagFlaw::Field => Sign::Mismatch,
-            TagFlaw::Constant => Sign::Problem,
-            TagFlaw::Regroups | TagFlaw::Merges => Sign::Undecided,
+        return match objection.flaw {
+            TagFlaw::Field => answer.mismatch_because(Reason::ChosenTag),
+            TagFlaw::Constant => Answer { is_mismatch: false, ..answer.because(Reason::ChosenTag, Tone::Problem) },
+            TagFlaw::Regroups | TagFlaw::Merges => answer.because(Reason::ChosenTag, Tone::Undecided),
         };
-        return Signed::from(answer).with_sign(sign);
     }
     if let Some(tagging) = few_groups(report) {
-        let sign = match tagging.question().filter(|_| tagging.is_on) {
-            _ if tagging.shown_groups()[1] > 0 => Sign::Mismatch,
-            Some(_) => Sign::Undecided,
-            None => Sign::Clear,
+        return match tagging.question().filter(|_| tagging.is_on) {
+            _ if tagging.shown_groups()[1] > 0 => answer.mismatch_because(Reason::SplitGroups),
+            Some(_) => answer.because(Reason::GuessedGroups, Tone::Undecided),
+            None => Answer { tone: Tone::Good, ..answer },
         };
-        return Signed::from(answer).with_sign(sign);
     }
     // Keys in different slots are normal, and their grouping is only a guess.
     let is_guess =
-        matches!(answer, RedisAnswer::AsksForPart | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even))
+        matches!(kind, RedisAnswer::AsksForPart | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even))
             && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
-    if is_guess { Signed::from(answer).with_sign(Sign::Undecided) } else { answer.into() }
+    if is_guess { answer.because(Reason::GuessedGroups, Tone::Undecided) } else { answer }
 }
 
 /// What speaks against the chosen tag, unless it is only a doubt beside a problem. It then gets the headline and the sign.
@@ -199,7 +201,7 @@ pub(crate) fn answer(Report { redis, keys, settings, observed, has_cross_slot_er
             None if command.rows.iter().any(|row| row.splits_transaction) => RedisAnswer::WatchSharesMaster,
             None if *has_cross_slot_error && command.has_several_slots() => RedisAnswer::RunsSeparately,
             None => RedisAnswer::CommandsAccepted,
-            Some(row) if row.reply_reason() == Some(Reason::CrossSlot) => RedisAnswer::CommandSpansSlots,
+            Some(row) if row.reply_reason() == Some(ReplyReason::CrossSlot) => RedisAnswer::CommandSpansSlots,
             Some(_) => RedisAnswer::CommandRejected,
         };
     }

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Context, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Signed,
+    Answer, Context, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -40,7 +40,7 @@ pub(crate) enum TraceAnswer {
     Slot,
 }
 
-impl From<TraceAnswer> for Signed {
+impl From<TraceAnswer> for Answer {
     fn from(answer: TraceAnswer) -> Self {
         match answer {
             TraceAnswer::NeedsKeys => Self::NEEDS_KEYS,

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{Rename, TaggingReport};
+use super::TaggingReport;
 use crate::report::Report;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -43,14 +43,16 @@ impl TaggingReport {
         // Unlike `off`, no value never strips braces. But beside a chosen part, it means `on`.
         let as_typed = if self.is_picked { "off" } else { "" };
         let has_typed_tags = self.typed_tags > 0;
-        let (position, next) = match self.rename {
-            Rename::Untag if self.renamed > 0 => (SwitchPosition::Off, if self.is_picked { "on" } else { "" }),
-            _ if self.renamed > 0 => (SwitchPosition::On, as_typed),
-            _ if self.is_on && has_typed_tags => (SwitchPosition::On, "off"),
-            _ if self.is_on => (SwitchPosition::Off, as_typed),
-            _ if has_typed_tags && self.can_rename && self.without_typed_tag > 0 => (SwitchPosition::Half, "on"),
-            _ if has_typed_tags => return (SwitchPosition::On, None),
-            _ => (SwitchPosition::Off, "on"),
+        let (position, next) = match () {
+            () if self.rename.removes_tags() && self.renamed + self.collisions > 0 => {
+                (SwitchPosition::Off, if self.is_picked { "on" } else { "" })
+            }
+            () if self.renamed > 0 => (SwitchPosition::On, as_typed),
+            () if self.is_on && has_typed_tags => (SwitchPosition::On, "off"),
+            () if self.is_on => (SwitchPosition::Off, as_typed),
+            () if has_typed_tags && self.can_rename && self.without_typed_tag > 0 => (SwitchPosition::Half, "on"),
+            () if has_typed_tags => return (SwitchPosition::On, None),
+            () => (SwitchPosition::Off, "on"),
         };
         // A tag that is too broad to add unasked becomes the headline's question.
         (position, (self.can_rename || has_command_fix || self.question().is_some()).then_some(next))

@@ -62,7 +62,7 @@ pub struct TaggingReport {
     pub renamed: u32,
     /// The number of keys without the part, which get no tag.
     pub without_part: u32,
-    /// The number of keys whose new name is that of an earlier key.
+    /// The number of keys that keep their name, because the new one is that of another key.
     pub collisions: u32,
     /// The number of groups.
     pub groups: u32,
@@ -335,6 +335,7 @@ impl WhatIf {
         };
         let listing = options.part.is_none().then(|| Listing::of(rows, &plan, ids, budget)).transpose()?;
         let groups = Groups::of(rows, &selector, listing.as_deref(), budget)?;
+        let rename = rename.without_collisions(rows, &groups, budget)?;
         let today = Renamed::of(rows, &groups, (&selector, &Rename::Keep), budget)?;
         let renamed = Renamed::of(rows, &groups, (&selector, &rename), budget)?;
         let replay = scenario
@@ -442,13 +443,14 @@ impl WhatIf {
                 .unwrap_or_default(),
             renamed: renamed.changed,
             without_part: groups.without_part,
-            collisions: renamed.collisions,
+            collisions: self.rename.collisions(),
             groups: groups.shared,
             split: renamed.split,
             rows: groups.listed.iter().copied().map(group).collect(),
             families: listing.as_ref().map(|listing| listing.report(rows, groups, owners, &group)).unwrap_or_default(),
             more_families: listing.as_ref().map_or(0, |listing| listing.more),
-            can_rename: self.can_rename && (self.rename == Rename::Keep || renamed.changed > 0),
+            can_rename: self.can_rename
+                && (self.rename == Rename::Keep || renamed.changed + self.rename.collisions() > 0),
             is_picked: picked.is_some() || plan.has_choice(),
             is_other_part: part != preselected || plan.has_choice(),
             retagged: renamed.retagged,

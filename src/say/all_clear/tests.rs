@@ -2,7 +2,7 @@ use alloc::{format, string::String};
 
 use crate::{
     report::{Report, report},
-    say::{Voice, Words, sign},
+    say::{Voice, Words},
     scenario::TopicId,
     scenario::{Lang, link},
 };
@@ -22,7 +22,7 @@ fn voice(report: &Report) -> Voice<'_> {
 /// The sign and the second line.
 fn answer(fields: &str) -> (&'static str, String) {
     let report = as_given(fields);
-    (sign::of_result(&voice(&report)).id(), voice(&report).sentence().rest.plain())
+    (report.answer.glyph(), voice(&report).sentence().rest.plain())
 }
 
 #[test]
@@ -31,7 +31,7 @@ fn a_problem_has_its_sign_and_its_fixes() {
     let voice = voice(&report);
     assert_eq!(voice.sentence().lead.plain(), "Only 1 of 5 keys has matching partitions.");
     assert_eq!(voice.assumptions().plain(), "Assumed: 6 vs 8 partitions, the Java client and text keys.");
-    assert_eq!(sign::of_result(&voice).id(), "off");
+    assert_eq!(voice.report.answer.glyph(), "off");
     assert!(voice.verdict().fixes.len() > 1 && voice.verdict().fixes.iter().all(|fix| !fix.set.is_empty()));
 }
 

@@ -6,9 +6,10 @@ use alloc::{
 };
 
 use crate::{
-    report::{kind::PlacementKind, redis::RedisKey, signed::Sign, yours::YourKey},
-    say::{Text, Voice, key_names, sign::of_key},
+    report::{kind::PlacementKind, redis::RedisKey, yours::YourKey},
+    say::{Text, Voice, key_names},
     scenario::Panel,
+    tone::Tone,
 };
 
 pub(super) fn sentence(voice: &Voice) -> Option<Text> {
@@ -44,10 +45,12 @@ fn name(key: &RedisKey) -> String {
 }
 
 /// Redis keys with the same hash tag match whatever the other keys do.
-pub(super) fn sign(voice: &Voice) -> Sign {
+pub(super) fn sign(voice: &Voice) -> &'static str {
     match voice.report.your_redis_row().map(|row| &row.keys[..]) {
-        Some([a, b, ..]) if voice.panel == Panel::Redis && (a.slot, &a.hashed) == (b.slot, &b.hashed) => Sign::Clear,
-        _ => of_key(voice, is_together(voice)),
+        Some([a, b, ..]) if voice.panel == Panel::Redis && (a.slot, &a.hashed) == (b.slot, &b.hashed) => {
+            Tone::Good.glyph()
+        }
+        _ => voice.report.answer_about_key(is_together(voice)).glyph(),
     }
 }
 

@@ -15,7 +15,6 @@ use crate::{
         kind::PlanReason,
         panel::lag::{LagAnswer, answer, modeled_answer},
         plan::LagReport,
-        signed::Signed,
     },
     say::{
         LegendEntry, Note, SaidChart, SaidColumn, Sentence, Text, Voice,
@@ -57,7 +56,7 @@ fn simulation(report: &Report) -> Option<&LagReport> {
 
 /// Whether there is nothing to chart or list.
 fn is_blank(voice: &Voice) -> bool {
-    let no_simulation = Signed::from(LagAnswer::NoModel).answer;
+    let no_simulation = Answer::from(LagAnswer::NoModel);
     let Report { answer, .. } = voice.report;
     [Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(answer)
         || (*answer == no_simulation && simulation(voice.report).is_none())

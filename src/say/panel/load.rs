@@ -11,10 +11,9 @@ use alloc::{
 use super::{PanelText, partial_sample};
 use crate::{
     report::{
-        Overall, Report,
+        Overall, Reason, Report,
         kind::SkewKind,
         load::{HOT, hot::Tone},
-        reservation::Reservation,
     },
     say::{
         LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice,
@@ -61,7 +60,7 @@ pub(super) const TEXT: PanelText = PanelText {
 fn fixes(voice: &Voice) -> Vec<SaidFix> {
     if voice.report.answer.is_problem() {
         empty_key::fix(voice).into_iter().chain(fix::offered(voice)).collect()
-    } else if let Some(Reservation::MostlyKeyless(topic)) = voice.report.reservation(Panel::Load)
+    } else if let Some(Reason::MostlyKeyless(topic)) = voice.report.leading_reason(Panel::Load)
         && clustered_null_keys(voice, topic).is_some()
     {
         Vec::from([partial_sample::offsets(voice, voice.report.settings.topic(topic))])

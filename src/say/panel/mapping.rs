@@ -99,8 +99,11 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
         VerdictKind::NotNeeded if keys.has_only_record_counts => pair::matching_records(voice),
         VerdictKind::NotNeeded => pair::why::older_streams(voice).unwrap_or_else(|| {
             let (matching, compared) = (alignment.keys_together, alignment.keys);
-            let id = if matching == compared { "say.all" } else { "say.only" };
-            voice.plural_message(id, &values![n = matching, m = compared], matching)
+            match matching {
+                _ if matching == compared => voice.count_if_any("say.all", compared),
+                0 => voice.count_if_any("say.none", compared),
+                _ => voice.plural_message("say.only", &values![n = matching, m = compared], matching),
+            }
         }),
         VerdictKind::Aligned => {
             if let Some(why_join_may_miss) = pair::join_caveat(voice) {

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    report::{Report, panel},
+    report::Report,
     say::{SaidNext, Voice},
     scenario::{Panel, Setting},
     tone::Tone,
@@ -16,7 +16,7 @@ pub(super) fn find(voice: &Voice) -> Vec<SaidNext> {
     let Report { answer, keys, settings, .. } = voice.report;
     // One key with at most one record: the user only looks up its partition. That key has all the load, which is not a problem.
     let is_single_key_lookup = keys.distinct == 1 && keys.weight <= 1.0;
-    if answer.tone != Tone::Good || is_single_key_lookup {
+    if answer.severity != Tone::Good || answer.tone == Tone::Problem || is_single_key_lookup {
         return Vec::new();
     }
     let mut candidates = Vec::from([Panel::Mapping, Panel::Load]);
@@ -27,8 +27,7 @@ pub(super) fn find(voice: &Voice) -> Vec<SaidNext> {
     }
     let mut problems: Vec<_> = candidates
         .into_iter()
-        .filter(|other| *other != voice.panel && panel::answer(voice.report, *other).is_problem())
-        .filter(|other| !voice.report.doubts_problem(*other))
+        .filter(|other| *other != voice.panel && voice.report.result(*other).tone == Tone::Problem)
         .map(|other| SaidNext { panel: other.id(), text: voice.sentence_of(other).lead.plain() })
         .collect();
     // If no key has a fixed partition, the Mapping and Consumers panels have the same headline. One link is enough.

@@ -3,16 +3,15 @@
 use super::Preview;
 use crate::{
     report::{
-        Report,
+        Answer, Report,
         kind::{CheckKind, PlanAction, VerdictKind},
         panel::{
             self,
             mapping::{self, MappingAnswer},
             plan::{self, PlanAnswer},
         },
-        signed::Signed,
     },
-    say::{Text, Voice, pair, panel::headline_text, topics},
+    say::{Text, Voice, pair, panel::headline_text, reservation, topics},
     scenario::{Panel, Setting, TopicId},
     tone::Tone,
 };
@@ -36,14 +35,16 @@ pub(super) fn describe(preview: &Preview) -> Text {
         let introduction = after.message_with(id, &values![topic = after.topic_name(hotter)]);
         Text::join([introduction, (headline_text(after).headline)(after).lead])
     });
-    Text::join(remaining.into_iter().chain(caused))
+    let further = after.report.problem(after.panel).filter(|_| remaining.is_none());
+    let further = further.map(|_| introduce("preview.remains", reservation::headline(after).lead));
+    Text::join(remaining.into_iter().chain(further).chain(caused))
 }
 
 /// The verdict on the join, if that is a problem or holds only by chance.
 pub(super) fn join_problem(report: &Report) -> Option<VerdictKind> {
     let answer = mapping::answer(report);
     let MappingAnswer::Verdict(kind) = answer else { return None };
-    (Signed::from(answer).answer.tone != Tone::Good).then_some(kind)
+    (Answer::from(answer).severity != Tone::Good).then_some(kind)
 }
 
 /// Why the join has this verdict.

@@ -137,6 +137,7 @@ export class View {
     omitDefaultComparison(): void;
     pair(topic: string): Pair;
     pin(id?: number | null): string;
+    previewMarkdown(language: Language, after: View, fix: string): string;
     preview(language: Language, after: View, fix: string): Sentence;
     railDetails(language: Language, controlled: string): string[];
     rearranged(order: Uint32Array | number[]): string;
@@ -153,9 +154,10 @@ export class View {
     setBefore(before: View): void;
     setLoadScale(share: number): void;
     shownReport(): Report;
-    sign(language: Language, key?: number | null): string;
+    sign(key?: number | null): string;
     slotsHeight(width: number): number;
     step(chart: string, from: string | null | undefined, step: string): string | undefined;
+    subject(language: Language): string;
     svg(chart: string, options: DrawOptions): string;
     table(language: Language, id: string, from: number, to: number, client_ids?: string | null): SortableTable | undefined;
     tagTarget(language: Language): TagTarget;
@@ -229,6 +231,7 @@ export interface AlignmentReport {
 export interface Answer {
     id: string;
     tone: Tone;
+    reason: string | null;
 }
 
 export interface AssignorName {
@@ -1687,7 +1690,7 @@ export type Text = Piece[];
 
 export type Theme = "auto" | "light" | "dark";
 
-export type Tone = "random" | "on" | "luck" | "off";
+export type Tone = "random" | "on" | "luck" | "off" | "none";
 
 export type TopicId = string;
 

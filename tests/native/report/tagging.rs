@@ -80,11 +80,11 @@ fn a_guessed_grouping_is_no_problem_until_a_part_is_picked() {
 }
 
 #[test]
-fn switching_off_removes_existing_tags_and_warns_of_equal_names() {
+fn switching_off_removes_existing_tags_unless_a_name_is_taken() {
     let keys = "{user:1}:cart;{user:1}:name;user:1:cart";
     assert!(tagging(&own(keys, "")).is_on);
     let off = own(keys, "redis.tags=off");
-    assert_eq!(names(&off), ["user:1:cart", "user:1:name", "user:1:cart"]);
+    assert_eq!(names(&off), ["{user:1}:cart", "user:1:name", "user:1:cart"]);
     assert_eq!((off.answer.id, tagging(&off).collisions), ("crossslot", 1));
 }
 

@@ -57,7 +57,7 @@ fn a_call_across_slots_fails_even_if_one_master_has_both() {
 #[test]
 fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
     let even = "a=2&panel=load&patterns=t-<1..500>&rows=acme";
-    assert!(!voice(&read(even)).has_reservation());
+    assert_eq!(read(even).answer.tone, "on");
     let report = read(&format!("{even}&rejected=yes"));
     assert_eq!(voice(&report).sentence().lead.plain(), "This result omits the rejected rows.");
     assert!(report.link.contains("&rejected=yes"), "{}", report.link);
@@ -65,4 +65,10 @@ fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
         let (scenario, _) = link::read(&format!("v1:{other_keys}&rejected=yes"), None);
         assert!(!link::write(&scenario).0.contains("rejected"), "{other_keys}");
     }
+}
+
+#[test]
+fn a_global_join_without_a_matching_key_says_none() {
+    let rest = voice(&read("join=global&rows=a;b;c&a=60&b=71")).sentence().rest.plain();
+    assert!(rest.starts_with("None of the 3 keys"), "{rest}");
 }

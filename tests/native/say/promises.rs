@@ -143,7 +143,11 @@ fn broken_promises(before: &Report, fix: &SaidFix, preview: &Sentence, applied: 
 
 /// Whether the headline of Plan names the partition count or the group size that its first fix sets, if it recommends any.
 fn belongs_to_headline(headline: &Sentence, fix: &SaidFix, applied: &Report) -> bool {
-    let (lead, text) = (headline.lead.plain(), headline.plain());
+    let text = headline.plain();
+    // After an overload, the recommendation is the next sentence.
+    let is_overloaded = text.contains("group is overloaded");
+    let lead = if is_overloaded { headline.rest.plain() } else { headline.lead.plain() };
+    let lead = lead.split(". ").next().unwrap().to_owned();
     let count = applied.settings.a.partitions;
     if fix.id == "plan" {
         has_number(if text.contains("your selection") { &text } else { &lead }, count)

@@ -6,6 +6,7 @@ use copartition::{
     scenario::{Lang, Panel, Scenario, link},
 };
 
+use super::is_overloaded;
 use super::{
     ROUNDING, Tally, check_answer,
     generate::Case,
@@ -70,11 +71,13 @@ fn no_tab_is_orange_for_a_condition_that_the_join_does_not_need() {
     for (case, join) in pairs().zip(["global", "foreign-key"].into_iter().cycle()) {
         let case = case.with(&[("join", join)]);
         let has_idle = case.cluster.consume(case.cluster.topics(), |_| true).1.contains(&0);
+        let has_group_problem = has_idle || is_overloaded(&case.cluster);
         for panel in [Panel::Mapping, Panel::Alignment, Panel::Trace, Panel::Consumers, Panel::Records] {
             let Claims { is_orange, report, .. } = claims(case.scenario(panel));
             // A record without a key finds nothing in any join.
             let has_null_keys = panel == Panel::Records && report.keys.rows.iter().any(|row| row.key.is_none());
-            let has_reason = breaks(&case.cluster, join) || (panel == Panel::Consumers && has_idle) || has_null_keys;
+            let has_reason =
+                breaks(&case.cluster, join) || (panel == Panel::Consumers && has_group_problem) || has_null_keys;
             assert!(!is_orange || has_reason, "{}: {}", panel.id(), case.link());
             orange += usize::from(is_orange);
         }

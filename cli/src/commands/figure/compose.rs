@@ -52,7 +52,8 @@ pub struct Figure {
 impl Figure {
     pub fn new(asked: Asked) -> Self {
         let panel = asked.panel.map(|panel| format!("&panel={}", panel.id())).unwrap_or_default();
-        let (scenario, issues) = link::read(&format!("{}{panel}", asked.link), None);
+        let (mut scenario, issues) = link::read(&format!("{}{panel}", asked.link), None);
+        scenario.take_as_given(true);
         let lang = asked.lang.or(scenario.view.lang).unwrap_or(Lang::En);
         let asked = Asked { theme: Some(asked.theme.unwrap_or(scenario.view.theme)), ..asked };
         let chart = panel::chart(&scenario);
@@ -120,7 +121,7 @@ impl Figure {
     }
 
     fn html(&self, pictures: &[(File, f64, f64)]) -> String {
-        let voice = Voice::new(&self.whole, &self.words);
+        let voice = Voice::new(&self.whole, &self.words).conditional();
         let label = escape(&self.chart.map(|chart| voice.chart_label(chart.id())).unwrap_or_default());
         let picture = match (self.asked.picture, pictures) {
             (Picture::None, _) | (_, []) => String::new(),

@@ -54,7 +54,8 @@ pub fn inspect(url: &str, args: &Inspect, words: &Words) -> Result<Inspection> {
     );
     document.paragraph(&method(&cluster, scanned, period, words));
     let failures = args.max_skew.map_or(Ok(Vec::new()), |limit| {
-        let of_keys = check::check_skew(limit, &scenario, &report, words)?;
+        let skew = report.master_skew().ok_or_else(|| words.text("cli.maxSkew.unknown"))?;
+        let of_keys = check::skew_failure("cli.maxSkew.masters", "", skew.ratio, limit, words);
         Ok(of_keys.into_iter().chain(load_failures(limit, &cluster.loads, period, &report, words)).collect())
     });
     if args.max_skew.is_some() && failures.as_ref().is_ok_and(Vec::is_empty) && report.answer.tone == "off" {

@@ -1,6 +1,13 @@
 //! Groups complete Redis keys by their selected part, renames them, and finds the groups that span slots.
 
-use alloc::{collections::BTreeMap, rc::Rc, vec, vec::Vec};
+use alloc::{
+    boxed::Box,
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+    sync::Arc,
+    vec,
+    vec::Vec,
+};
 use core::{cmp::Reverse, ops::Range};
 
 use super::{Listing, Rename, Selector};
@@ -186,14 +193,50 @@ pub(super) struct Renamed {
     pub changed: u32,
     /// The number of changed keys that had a tag.
     pub retagged: u32,
-    /// Finds equal new names. Only keys that had a tag can collide.
-    names: Option<Counter>,
-    pub collisions: u32,
     /// For each group.
     pub spreads: Vec<Spread>,
     pub split: u32,
     /// The group and the slot of each key that is not in the slot of its group's first.
     strays: Vec<(u32, Slot)>,
+}
+
+impl Rename {
+    /// The same, except for the keys that would get the name of another. Only a list with tags can have any.
+    pub(super) fn without_collisions(self, rows: &Table, groups: &Groups, budget: &Budget) -> Resumable<Self> {
+        struct Progress {
+            /// The rows twice: unchanged keys take their names first.
+            remaining: Range<usize>,
+            names: Counter,
+            colliding: Arc<BTreeSet<Vec<u8>>>,
+        }
+        // One for each position of the switch.
+        static COLLISIONS: Job<Rename, Progress> = Job::with_cache_size(2);
+        // The suggested tags avoid the names that are taken.
+        let is_suggested = matches!(&self, Self::Tag(Selector::Families(plan)) if !plan.has_choice());
+        if groups.tagged == 0 || self == Self::Keep || is_suggested {
+            return Ok(self);
+        }
+        let names = || Counter::for_keys(rows.len());
+        let start = || Ok(Progress { remaining: 0..2 * rows.len(), names: names(), colliding: Arc::default() });
+        let resume = |Progress { remaining, names, colliding }: &mut Progress| {
+            budget.scan(remaining, COST_PER_ROW, |range| {
+                for turn in range {
+                    let Some(key) = key_at(rows, turn % rows.len()) else { continue };
+                    let name = self.apply(&key);
+                    if (name == key) == (turn < rows.len()) {
+                        let index = names.add(&name, 0);
+                        if names.groups[index as usize].keys > 1 && name != key {
+                            Arc::make_mut(colliding).insert(key.to_vec());
+                        }
+                    }
+                }
+            })?;
+            *names = Counter::for_keys(0);
+            Ok(())
+        };
+        let colliding = Arc::clone(&COLLISIONS.run((rows.cache(), self.clone()), budget, start, resume)?.colliding);
+        Ok(if colliding.is_empty() { self } else { Self::Except(Box::new(self), colliding) })
+    }
 }
 
 impl Renamed {
@@ -205,17 +248,12 @@ impl Renamed {
     ) -> Resumable<Rc<Self>> {
         // One for each position of the switch.
         static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
-        // The suggested tags avoid the names that are taken.
-        let is_suggested = matches!(rename, Rename::Tag(Selector::Families(plan)) if !plan.has_choice());
-        let can_collide = groups.tagged > 0 && *rename != Rename::Keep && !is_suggested;
         let start = || {
             Ok(Self {
                 rows_done: 0,
                 slots: SlotsByStrategy::literal(rows),
                 changed: 0,
                 retagged: 0,
-                names: can_collide.then(|| Counter::for_keys(rows.len())),
-                collisions: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
                 split: 0,
                 strays: Vec::new(),
@@ -227,7 +265,6 @@ impl Renamed {
                 range.for_each(|row| renamed.add(rows, row, groups, rename));
             })?;
             renamed.slots.finish();
-            renamed.names = None;
             Ok(())
         })
     }
@@ -237,23 +274,19 @@ impl Renamed {
         let key = key_at(rows, row)?;
         let name = match (rename, &groups.of_row[row]) {
             (Rename::Tag(selector), Some((group, range))) if selector.adds(range.len(), &key) => {
-                // If the new name differs from the old one and from all others, only its tag matters.
-                if self.names.is_none() && !key.contains(&b'{') {
+                // If the new name differs from the old one, only its tag matters.
+                if !key.contains(&b'{') {
                     self.changed += 1;
                     return Some(self.slots.add_tagged(rows, row, groups.name(*group)));
                 }
                 Tag::put(&key, range.clone(), groups.name(*group)).into()
             }
-            (Rename::Untag, _) => BareKey::new(&key).name,
+            (Rename::Untag | Rename::Except(..), _) => rename.apply(&key),
             _ => (&*key).into(),
         };
         if name != key {
             self.changed += 1;
             self.retagged += u32::from(name.len() <= key.len());
-        }
-        if let Some(names) = &mut self.names {
-            let index = names.add(&name, 0);
-            self.collisions += u32::from(names.groups[index as usize].keys > 1);
         }
         Some(self.slots.add_literal(rows, row, &name))
     }

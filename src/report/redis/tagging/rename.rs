@@ -1,6 +1,6 @@
 //! Which part of each key is its group, and what happens to its name.
 
-use alloc::{borrow::Cow, boxed::Box, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, boxed::Box, collections::BTreeSet, sync::Arc, vec::Vec};
 
 use crate::{
     redis::{lookup, server::Server, typed},
@@ -64,18 +64,38 @@ pub(crate) enum Rename {
     /// Puts the selected part in braces, instead of any other. A key without it stays as it is.
     Tag(Selector),
     Untag,
+    /// Another rename, except that these keys stay as they are, because they would get the name of another.
+    Except(Box<Self>, Arc<BTreeSet<Vec<u8>>>),
 }
 
 impl Rename {
     pub fn apply<'a>(&self, key: &'a [u8]) -> Cow<'a, [u8]> {
         match self {
             Self::Keep => key.into(),
+            Self::Except(_, colliding) if colliding.contains(key) => key.into(),
+            Self::Except(rename, _) => rename.apply(key),
             Self::Untag => BareKey::new(key).name,
             Self::Tag(selector) => {
                 let tag = selector.find(key).filter(|tag| selector.adds(tag.range.len(), key));
                 tag.map_or(key.into(), |tag| tag.apply(key).into())
             }
         }
+    }
+
+    /// The number of keys that keep their names to avoid a collision.
+    pub fn collisions(&self) -> u32 {
+        if let Self::Except(_, colliding) = self { colliding.len() as u32 } else { 0 }
+    }
+
+    /// The first of those keys, and the name that it would get.
+    #[cfg(feature = "say")]
+    pub fn first_collision(&self) -> Option<[Cow<'_, [u8]>; 2]> {
+        let Self::Except(rename, colliding) = self else { return None };
+        colliding.first().map(|key| [key.into(), rename.apply(key)])
+    }
+
+    pub fn removes_tags(&self) -> bool {
+        if let Self::Except(rename, _) = self { rename.removes_tags() } else { *self == Self::Untag }
     }
 
     /// Commands with their keys renamed, on the same lines. A line that cannot be parsed stays as it is.

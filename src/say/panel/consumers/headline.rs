@@ -84,7 +84,9 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let idle = if answer == ConsumersAnswer::IdleConsumers { Text::default() } else { idle_consumers(voice) };
     let order =
         if voice.report.settings.is_joined() { co_location_caveat(voice) } else { random_topic_order_caveat(voice) };
-    headline::with_exclusions(voice, Text::join([of_topics, idle, order]))
+    let is_even = voice.report.has_only_settings() && voice.report.group_doubts.utilization.is_some();
+    let spread = if is_even { voice.message("own.group.evenSpread") } else { Text::default() };
+    headline::with_exclusions(voice, Text::join([of_topics, idle, order, spread]))
 }
 
 /// The assignor as the subject of a sentence: a class name such as `RangeAssignor`, or else "The range assignor".

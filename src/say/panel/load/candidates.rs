@@ -75,7 +75,7 @@ pub(super) fn table(table: &TableBuilder) -> Table {
     ];
     let rows = voice.report.load.candidates.iter().map(|candidate| {
         let KeyCandidate { load, distinct, is_key, .. } = candidate;
-        let load = super::tables::figures(voice, load);
+        let load = load.overall();
         let name = name(voice, candidate);
         let reserved = voice.report.reservation_about_column(candidate).filter(|_| !voice.words.is_machine_readable());
         let verdict = match (reserved, candidate.is_hot) {

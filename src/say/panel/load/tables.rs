@@ -25,15 +25,10 @@ use crate::{
     scenario::TopicId,
 };
 
-/// CSV has the figures for records with a fixed partition.
-pub(super) fn figures<'a>(voice: &Voice, load: &'a TopicLoad) -> &'a TopicLoad {
-    if voice.words.is_machine_readable() { load } else { load.overall() }
-}
-
 /// One row for each partition of each topic. A column that does not apply is omitted, and so is its cell in every row.
 pub(super) fn partitions(table: &TableBuilder) -> Table {
     let voice = table.voice;
-    let load_of = |topic: Topic| figures(voice, topic.id.select(&voice.report.load.a, &voice.report.load.b));
+    let load_of = |topic: Topic| topic.id.select(&voice.report.load.a, &voice.report.load.b).overall();
     let is_generated = !voice.report.settings.workload.is_empty();
     let shows_key_counts = !is_generated && !voice.report.keys.has_only_record_counts;
     // Spread records are those that a producer places at random or round-robin. Their column has the average, or what a sample shows.
@@ -83,11 +78,9 @@ pub(super) fn key_options(table: &TableBuilder) -> Table {
     columns.extend([table.text_column("order", "choices.order"), table.text_column("join", "choices.join")]);
     columns.extend(has_buttons.then(|| table.text_column("use", "choices.use")));
     let report = table.voice.report;
-    let offers_salt =
-        is_csv(table) || !report.salt_breaks_join() && TopicId::PAIR.into_iter().any(|topic| report.is_skewed(topic));
+    let offers_salt = !report.salt_breaks_join() && TopicId::PAIR.into_iter().any(|topic| report.is_skewed(topic));
     let is_listed = |option: &&ChoiceRow| offers_salt || option.salt == 0 || option.used_by != UsedBy::Neither;
-    let choices = if is_csv(table) { &report.load.choices } else { &report.load.overall_choices };
-    let rows = choices.iter().filter(is_listed).map(|option| {
+    let rows = report.load.overall_choices.iter().filter(is_listed).map(|option| {
         let OptionText { name, order, join } = describe(table.voice, option);
         let button = has_buttons.then(|| use_button(table.voice, option, &name).into());
         let mut cells = vec![name.into(), table.count(option.keys)];
@@ -113,9 +106,8 @@ pub(super) fn ranked_options(table: &TableBuilder) -> Table {
     for option in &load.overall_choices {
         let is_current = [UsedBy::Both, topic.select(UsedBy::A, UsedBy::B)].contains(&option.used_by);
         // A salt costs the order of records, and cannot split a single one.
-        let offers_salt = voice.report.is_skewed(topic)
-            && !load.topic(topic).is_unique
-            && (is_csv(table) || !voice.report.salt_breaks_join());
+        let offers_salt =
+            voice.report.is_skewed(topic) && !load.topic(topic).is_unique && !voice.report.salt_breaks_join();
         if option.salt > 0 && !offers_salt && !is_current {
             continue;
         }

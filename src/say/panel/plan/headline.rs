@@ -10,10 +10,10 @@ use super::{
 };
 use crate::{
     report::{
+        Reason,
         kind::{PlanAction, PlanReason},
         panel::plan::{PlanAnswer, answer, is_tight, tried_count},
         plan::PlanReport,
-        reservation::Reservation,
     },
     say::{Sentence, Text, Voice, empty_key, headline},
 };
@@ -121,8 +121,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let plan = messages.plan;
     let recommends = plan.has_recommendation();
     let worsens = plan.current.is_some_and(|current| current.share < plan.recommended.share);
-    let reservation = voice.report.reservation(voice.panel);
-    let is_in_headline = matches!(reservation, Some(Reservation::SpareConsumers(..)));
+    let reservation = voice.report.leading_reason(voice.panel);
+    let is_in_headline = matches!(reservation, Some(Reason::SpareConsumers(..)));
     let leaves_idle = plan.recommended.consumers > plan.recommended.count && !is_in_headline;
     let limits = messages.caveat(&[
         (recommends && leaves_idle && plan.reason != PlanReason::ShareGroup, "plan.idle"),
@@ -130,7 +130,7 @@ pub(super) fn caveat(voice: &Voice) -> Text {
         (recommends && plan.reason == PlanReason::Lucky, "plan.reason.lucky"),
         (recommends && plan.reason == PlanReason::Expected, "plan.reason.expected"),
         (plan.reason == PlanReason::ShareGroup, "plan.reason.share-group"),
-        (recommends && is_tight(plan) && reservation != Some(Reservation::NoHeadroom), "plan.tight"),
+        (recommends && is_tight(plan) && reservation != Some(Reason::NoHeadroom), "plan.tight"),
         (plan.if_stable.is_some(), "plan.ifStable"),
         (has_only_rate_or_capacity(plan), "plan.incomplete"),
     ]);

@@ -1,0 +1,171 @@
+//! A check passes only on values that were given, and on input that was read whole.
+
+use std::fs;
+
+use copartition::rng::SplitMix64;
+
+use crate::{command, finish, json, run};
+
+const CLIENTS: &[&str] = &["java", "librdkafka", "sarama", "kafkajs"];
+const COUNTS: &[&str] = &["1", "2", "6", "12", "48"];
+
+/// An argument, in which `#` is one of the values.
+type Argument = (&'static str, &'static [&'static str]);
+
+const CHECKS: [(&str, &[Argument]); 7] = [
+    ("load - --max-skew 1.6", &[("-p #", COUNTS), ("--client #", CLIENTS), ("--key #", &["order_id", "region"])]),
+    ("load - --expect ok", &[("-p #", COUNTS), ("--client #", CLIENTS), ("--key #", &["order_id", "region"])]),
+    ("- --key order_id --max-skew 1.6", &[("-p #", COUNTS), ("--client #", CLIENTS)]),
+    (
+        "- --key order_id --expect aligned a.format=avro-string b.format=avro-string",
+        &[
+            ("--a #", &["6", "6", "6", "8"]),
+            ("--b #", &["6", "6", "6", "8"]),
+            ("--a-client #", &["java", "java", "kafkajs", "sarama"]),
+            ("--b-client #", &["java", "java", "kafkajs", "sarama"]),
+            ("a.schema=#", &["1", "1", "1", "7"]),
+            ("b.schema=#", &["1", "1", "1", "7"]),
+        ],
+    ),
+    (
+        "- --key order_id --a 6 --b 6 --a-client java --b-client java assignor=roundrobin --expect aligned",
+        &[("--consumers #", &["2", "3", "4"])],
+    ),
+    (
+        "consumers orders:6 -n 2 --keys - --key order_id --expect ok",
+        &[("--client #", CLIENTS), ("--rate #", &["1000", "9000"]), ("--capacity #", &["100", "2000"])],
+    ),
+    ("redis --keys - --key order_id --max-skew 1.3", &[("--masters #", &["3", "6", "100"])]),
+];
+
+fn table(random: &mut SplitMix64) -> Vec<String> {
+    let first = random.below(9_000);
+    (0..600).map(|row| format!("o-{},r{},{}\n", first + row, row % 3, 80 + random.below(40))).collect()
+}
+
+fn status(check: &str, arguments: &[String], rows: &[String]) -> i32 {
+    let input = format!("order_id,region,count\n{}", rows.concat());
+    run(&format!("{check} {}", arguments.join(" ")), Some(input.as_bytes())).status
+}
+
+#[test]
+fn a_check_passes_without_a_value_only_if_no_value_could_reverse_it() {
+    let random = &mut SplitMix64::new(199);
+    for (check, options) in CHECKS {
+        let mut passed = 0;
+        for _ in 0..60 {
+            let mut pick =
+                |(text, values): &Argument| text.replace('#', values[random.below(values.len() as u32) as usize]);
+            let arguments: Vec<_> = options.iter().map(&mut pick).collect();
+            let mut rows = table(random);
+            if passed == 3 || status(check, &arguments, &rows) != 0 {
+                continue;
+            }
+            passed += 1;
+            for (index, (text, values)) in options.iter().enumerate() {
+                let with = |argument: String| {
+                    let mut changed = arguments.clone();
+                    changed[index] = argument;
+                    status(check, &changed, &rows)
+                };
+                let holds_for_all = || values.iter().all(|value| with(text.replace('#', value)) == 0);
+                let without = with(String::new());
+                assert!(without == 2 || without == 0 && holds_for_all(), "{check} {arguments:?} without {text}");
+            }
+            // The reader rejects the heaviest row for its stray field.
+            rows.insert(300, "acme,r1,900000,x\n".into());
+            assert_eq!(status(check, &arguments, &rows), 2, "{check} {arguments:?}");
+        }
+        assert!(passed > 0, "{check}");
+    }
+}
+
+#[test]
+fn the_exit_status_is_that_of_what_was_given() {
+    let even: String = (0..600).map(|id| format!("{id},100\n")).collect();
+    let [even, hot, keyless, stray] =
+        ["", "acme,900000\n", ",9000\n", ",9\n"].map(|row| format!("key,count\n{row}{even}"));
+    let join = "join orders:12:java payments:12:java --expect aligned";
+    for (args, keys, status, said) in [
+        ("--max-skew 9", None, 2, "pass v1:"),
+        ("--expect ok", None, 2, "pass v1:"),
+        ("-p 3 --client java --max-skew 2", None, 2, "needs Kafka keys"),
+        ("load -p 12 --max-skew 1.5", Some(&even), 2, "--client ID"),
+        ("load -p 12 --max-skew 1.5", Some(&hot), 1, "With any client"),
+        ("load -p 12 --max-skew 20", Some(&hot), 2, "--client ID"),
+        ("load 12:java --set a.format=long --max-skew 1.5", Some(&hot), 2, "rejects keys"),
+        ("--a-client java --b-client sarama --expect aligned", None, 1, "partitioner"),
+        ("v1:b=6&assumed=b --expect aligned", None, 2, "--b N"),
+        (&format!("{join} --keys -"), Some(&stray), 0, ""),
+        (&format!("{join} --keys -"), Some(&keyless), 1, "null keys"),
+        ("join 12 12 --keys - --expect aligned", Some(&keyless), 1, "null keys"),
+        (&format!("{join} --set a.salt=8 --set b.salt=8"), None, 2, "salt"),
+        (&format!("{join} --set members=5 --set assignor=roundrobin"), None, 1, "Not aligned"),
+        (&format!("{join} --set members=4 --set assignor=roundrobin"), None, 0, ""),
+        (&format!("{join} --set assignor=share"), None, 1, "Not aligned"),
+        ("consumers orders:12 -n 3 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
+        ("consumers orders:12 -n 5 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
+        ("consumers orders:12 -n 3 --rate 15000 --capacity 1000 --expect ok", None, 1, "5.00× its capacity"),
+        ("consumers 12 12 -n 3 --joined --rate 15000 --capacity 1000 --expect ok", None, 1, "5.00× its capacity"),
+        ("plan orders:12 --consumers 6 --rate 14000 --capacity 2000 --expect ok", None, 1, "is overloaded"),
+        ("redis --expect ok MGET shop:1 acme:1", None, 1, "CROSSSLOT"),
+        ("redis --expect ok MGET shop:{1} acme:{1}", None, 0, ""),
+        ("-p 3 --client java rows=acme --expect ok", None, 2, "no verdict"),
+    ] {
+        let ended = run(args, keys.map(String::as_bytes));
+        assert!(ended.status == status && ended.said.contains(said), "{args}: {} {}", ended.status, ended.said);
+    }
+    assert!(run("consumers 12 -n 3 --rate 700 --capacity 1000", None).out.contains("spread evenly"));
+}
+
+#[test]
+fn configuration_files_are_one_per_topic() {
+    let folder = tempfile::tempdir().unwrap();
+    let serializer = "org.apache.kafka.common.serialization";
+    for (name, text) in [
+        ("crc32", "partitioner=consistent_random\nqueue.buffering.max.ms=5".into()),
+        ("java", format!("key.serializer={serializer}.StringSerializer\nacks=all")),
+        ("long", format!("key.serializer={serializer}.LongSerializer\nacks=all")),
+        ("unknown", "acks=all".into()),
+        ("group", "partition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor".into()),
+    ] {
+        fs::write(folder.path().join(name), format!("bootstrap.servers=kafka:9092\n{text}\n")).unwrap();
+    }
+    for (files, status) in [
+        ("crc32 java", 1),
+        ("java crc32", 1),
+        ("crc32 crc32", 0),
+        ("java java", 0),
+        ("java long", 1),
+        ("java", 2),
+        ("java unknown", 2),
+        ("unknown java", 2),
+        ("java java group --consumers 4", 0),
+        ("java java crc32 t3=12", 1),
+        ("java java group --consumers 5", 1),
+    ] {
+        let args = format!("{files} --a 12 --b 12 --expect aligned");
+        let ended = finish(command(&args).current_dir(folder.path()), None);
+        assert_eq!(ended.status, status, "{files}: {}", ended.said);
+    }
+}
+
+#[test]
+fn the_verdict_and_the_csv_count_records_without_a_key() {
+    let link = "v1:topics=1&panel=load&a=6&a.null=90&rows=acme,70;b,10;c,10;d,10";
+    let load = &json(link, None)["load"]["a"];
+    assert_eq!([&load["verdict"], &load["overall"]["verdict"]], ["even"; 2]);
+    assert!(load["busiestShare"].as_f64() >= Some(0.7));
+    let csv = run(&format!("{link} --csv"), None).out;
+    let shares = csv.lines().skip(1).map(|row| row.split(',').nth(4).unwrap().parse::<f64>().unwrap());
+    assert!((shares.fold(0.0, f64::max) - load["overall"]["busiestShare"].as_f64().unwrap()).abs() < 1e-9, "{csv}");
+}
+
+#[test]
+fn a_figure_of_another_scenario_than_the_link_says_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    for link in ["v1:a=6&b=6&b.client=sarma", "v1:a=6&b=6&data=5000"] {
+        let ended = finish(command("figure aligned").arg(link).arg("--out").arg(folder.path()), None);
+        assert_eq!((ended.status, fs::read_dir(folder.path()).unwrap().count()), (2, 0), "{link}");
+    }
+}
