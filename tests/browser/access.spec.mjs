@@ -247,8 +247,8 @@ test("in forced colours every mark and control stays visible", { tag: "@full" },
   await expect.poll(() => style(row, "outlineStyle")).toBe("dashed");
   expect(await style(page.locator(".keylist li[data-marked]"), "outlineStyle")).toBe("dashed");
   // The legend has the colours of the chart, which are the reader's.
-  expect(await style(page.locator(".swatch.level"), "backgroundColor", "::after")).toBe(colours.Highlight);
-  expect(await style(page.locator(".swatch.crosses"), "backgroundColor", "::after")).toBe(colours.CanvasText);
+  expect(await style(page.locator(".swatch.level path").last(), "fill")).toBe(colours.Highlight);
+  expect(await style(page.locator(".swatch.crosses path").last(), "fill")).toBe(colours.CanvasText);
   expect(await style(page.locator(".verdict .fill"), "fill")).toBe(colours.CanvasText);
   expect(await style(page.locator(".verdict .mark").first(), "stroke")).toBe(colours.Canvas);
   for (const filled of [".topic-bar .badge.a", "thead .badge.a"]) {

@@ -406,7 +406,7 @@ export class App {
       ...(panel === 'load' && isComputed ? ['load-choices'] : []),
       ...(panel !== 'redis' && isComputed && report.topics.length > 0 ? ['topics'] : []),
     ];
-    if (open === 'table') tables.update(now, extra);
+    if (open === 'table') tables.update(drawnIn(now), extra);
     this.#showNotice();
   }
 

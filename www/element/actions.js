@@ -318,10 +318,10 @@ export function actionsOf(controller) {
     presets: () => store.presets,
     full: () => host.full,
     link: () => host.link,
-    /** @param {string} [fields] further ones, in link syntax */
-    whole(fields) {
+    /** @param {Field[]} [edits] @param {string} [fields] further ones, in link syntax */
+    whole(edits = [], fields = '') {
       evaluator.current();
-      return session.whole(fields ? `${store.asked()}&${fields}` : store.asked(), store.can.keyList);
+      return session.whole([store.asked(edits), fields].filter(Boolean).join('&'), store.can.keyList);
     },
   };
 }

@@ -138,19 +138,25 @@ export class Charts {
     session.preview?.draw(`salt-${count}`, canvas, { ...size, ...this.#look, forced: room.forcedColours, gone: -1 });
   }
 
-  /** Draws for export: without hover or forced colours. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size @param {boolean} [dark] */
-  picture(chart, canvas, size, dark = this.isDark) {
-    this.#context.session.view?.draw(this.#name(chart), canvas, this.#exported(size, dark));
+  /** Draws for export: without hover or forced colours. @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */
+  picture(chart, canvas, size) {
+    this.#context.session.drawn?.draw(this.#name(chart), canvas, this.#exported(size));
   }
 
-  /** Like `picture`, as an SVG document. @param {string} chart @param {Size} size @param {boolean} [dark] */
-  svg(chart, size, dark = this.isDark) {
-    return this.#context.session.view?.svg(this.#name(chart), this.#exported(size, dark)) ?? '';
+  /** Like `picture`, as an SVG document. @param {string} chart @param {Size} size */
+  svg(chart, size) {
+    return this.#context.session.drawn?.svg(this.#name(chart), this.#exported(size)) ?? '';
   }
 
-  /** @param {Size} size @param {boolean} dark */
-  #exported(size, dark) {
-    return { ...size, ...this.#look, dark, gone: this.#context.session.before.isKept ? 1 : -1 };
+  /** The same for an embed, which has no preview. @param {string} chart @param {Size} size @param {boolean} dark */
+  embedSvg(chart, size, dark) {
+    return this.#context.session.view?.svg(this.#name(chart), { ...this.#exported(size), ...this.#look, dark }) ?? '';
+  }
+
+  /** @param {Size} size */
+  #exported(size) {
+    const { preview, before } = this.#context.session;
+    return { ...size, ...this.#look, ...(preview && { pin: undefined }), gone: before.isKept && !preview ? 1 : -1 };
   }
 
   /**

@@ -1,15 +1,23 @@
 // What the strokes and tints of a chart mean, with the choice of what they count.
 
-import { hasFewKeys } from '../base/few-keys.js';
+import { canDragRails, hasFewKeys } from '../base/few-keys.js';
 import { Choice } from '../ui/controls.js';
-import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { drawing, el, patch, setAttribute, setText } from '../ui/dom.js';
+import { SWATCHES, SWATCH_HEIGHT, pathAttributes } from '../ui/swatches.js';
 
 /** Panels in which widths or tints can count keys or traffic. */
 const MEASURED = ['mapping', 'alignment', 'consumers', 'change'];
 
+/** @param {string} id */
+function symbol(id) {
+  const { width, paths } = SWATCHES[id] ?? { width: 0, paths: [] };
+  const parts = paths.map((path) => /** @type {const} */ (['path', pathAttributes(path, (name) => `var(--cp-${name})`)]));
+  return drawing({ class: `swatch ${id}`, width, height: SWATCH_HEIGHT }, parts);
+}
+
 /** @param {'li' | 'span'} tag @param {import('../pkg/copartition.js').LegendEntry[]} legend */
 export const legendEntries = (tag, legend) =>
-  legend.map(({ swatch, text }) => el(tag, {}, ...(swatch === '' ? [] : [el('span', { class: `swatch ${swatch}`, 'aria-hidden': 'true' })]), text));
+  legend.map(({ swatch, text }) => el(tag, {}, ...(swatch === '' ? [] : [symbol(swatch)]), text));
 
 export class Legend {
   /**
@@ -33,7 +41,7 @@ export class Legend {
     patch(this.list, legendEntries('li', said.legend));
     setText(this.earlier, words.text('page.earlier'));
     setText(this.hint, words.text('legend.drag'));
-    this.hint.hidden = still || isObserved || panel !== 'mapping' || report.mapping.form === 'matrix' || topics === 1;
+    this.hint.hidden = still || isObserved || !canDragRails(report);
     // Of records that were counted by partition no keys are known, and the load of members is traffic.
     this.measure.element.hidden = controls === 'none' || isObserved || !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1) || (panel === 'mapping' && topics === 1 && !hasFewKeys(report));
     this.measure.update(by, words.text('measure.label'), (id) => words.text(id === 'keys' && report.keys.byRow ? 'measure.keys@rows' : `measure.${id}`));

@@ -1,11 +1,13 @@
 // The parts that an embedded figure and the full page have in common.
 
+import { drawnIn } from '../base/drawn.js';
 import { fieldsOf } from '../base/fields.js';
 import { partsOf } from '../panels/panels.js';
 import { PlanHost } from '../plan/host.js';
 import { RecordsHost } from '../records/host.js';
 import { Share } from '../share/share.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
+import { plain } from '../ui/said.js';
 import { Announcer } from './announcer.js';
 import { ChartArea } from './chart-area.js';
 import { isOurs, isShortcut } from './keyboard.js';
@@ -47,9 +49,11 @@ export class Parts {
       working,
       say,
       height: (chart, width) => charts.height(chart, width),
-      picture: (chart, canvas, width, height, ratio, dark) =>
-        charts.picture(chart, canvas, { width, height, ratio, time: this.#time }, dark),
-      svg: (chart, width, height, dark) => charts.svg(chart, { width, height, ratio: 1, time: this.#time }, dark),
+      picture: (chart, canvas, width, height, ratio) =>
+        charts.picture(chart, canvas, { width, height, ratio, time: this.#time }),
+      svg: (chart, width, height) => charts.svg(chart, { width, height, ratio: 1, time: this.#time }),
+      embedSvg: (chart, width, height, dark) =>
+        charts.embedSvg(chart, { width, height, ratio: 1, time: this.#time }, dark),
       scene: (link) => charts.scene(link),
       shown: () => this.#shown(),
     };
@@ -122,16 +126,16 @@ export class Parts {
   /** @returns {import('../share/share.js').Shown} */
   #shown() {
     const now = /** @type {Now} */ (this.now);
-    const { headline: lead, text } = this.sentence;
+    const { lead, rest } = now.said.sentence;
     const { preset, fix, frame } = this;
     return {
       ...now,
-      lead,
-      text,
+      lead: now.preview ? plain(lead) : this.sentence.headline,
+      text: now.preview ? `${plain(lead)} ${plain(rest)}` : this.sentence.text,
       preset,
       fix,
       frame,
-      charts: this.area.sizes(now),
+      charts: this.area.sizes(drawnIn(now)),
       presets: this.#context.choices.presets,
       linkWarning: linkWarning(now, this.#context.choices.maxLinkRows),
     };

@@ -1,5 +1,6 @@
 // The ends of the rails in Mapping: a hand drags them to give a topic more partitions, or fewer. By keys the counts above them do the same.
 
+import { canDragRails } from '../base/few-keys.js';
 import { el } from '../ui/dom.js';
 import { draggable } from './scrub.js';
 
@@ -63,9 +64,8 @@ export class Rails {
   }
 
   /** @param {Report} report @param {boolean} canSet */
-  update({ settings, mapping }, canSet) {
-    this.#counts = [settings.a.partitions, settings.b.partitions];
-    // Above 64 partitions, the lanes are too thin to drag by.
-    for (const end of this.ends) end.hidden = !canSet || settings.panel !== 'mapping' || mapping.form === 'matrix' || settings.topics === 1;
+  update(report, canSet) {
+    this.#counts = [report.settings.a.partitions, report.settings.b.partitions];
+    for (const end of this.ends) end.hidden = !canSet || !canDragRails(report);
   }
 }

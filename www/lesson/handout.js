@@ -1,5 +1,6 @@
 // What a lesson gives to those in the room and after it: a code for their phones, a sheet, and the code that puts it into an article.
 
+import { hasFewKeys } from '../base/few-keys.js';
 import { capabilitiesOf } from '../base/capabilities.js';
 import { isRoom, siteOf } from '../share/address.js';
 import { el } from '../ui/dom.js';
@@ -95,7 +96,7 @@ export class Handout {
     this.#session.view?.draw('concealed', canvas, { ...CHART, labels, dark: false, gone: -1 });
     // The other charts name their topics themselves.
     const { panel, topics, a, b } = report.settings;
-    const names = panel === 'mapping' && topics > 1 && report.mapping.form === 'lines' ? [a, b] : [];
+    const names = panel === 'mapping' && topics > 1 && hasFewKeys(report) ? [a, b] : [];
     return el('figure', {}, el('figcaption', {}, ...names.map(({ name }) => el('b', {}, name))), canvas);
   }
 

@@ -1,17 +1,17 @@
 // What can be taken along: a link, code for another page, Markdown, a picture, a table.
 
 import { isAlone } from '../base/files.js';
-import { importedIn, withoutImported } from '../base/imported.js';
+import { withoutImported } from '../base/imported.js';
 import { toFragment } from '../base/link.js';
 import { withStep } from '../lesson/draft.js';
 import { stepFor } from '../lesson/values.js';
 import { Choice, copyInto, freshId } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
-import { plain } from '../ui/said.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
 import { hasMarks } from './sheet.js';
 import { disclosure, settingsLink, withImported } from './disclosure.js';
+import { exported } from './exported.js';
 import { fileName, maySave, offlineFile, save } from './files.js';
 import { pngBlob, svgText } from './picture.js';
 import { storyOf } from './storyboard.js';
@@ -57,7 +57,7 @@ export class ShareBox {
       link: button('copy-link', copyLink),
       settings: button('copy-settings', (made) => this.#copy(made, toFragment(settingsLink(this.#shown.report)).then((fragment) => this.#address(fragment)))),
       embed: button('embed', () => this.#embed()),
-      markdown: button('copy-markdown', (made) => this.#copy(made, toFragment(withoutImported(stage.link())).then(this.#markdown(this.#shown)))),
+      markdown: button('copy-markdown', (made) => this.#copy(made, toFragment(withoutImported(stage.link())).then(this.#markdown()))),
       svg: button('save-svg', () => this.#saveSvg()),
       png: button('save-png', () => this.#savePng()),
       gif: button('save-gif', () => this.#saveGif()),
@@ -100,7 +100,8 @@ export class ShareBox {
   update(now) {
     if (now.report !== this.#now?.report) this.#askForm('');
     this.#now = now;
-    const { words, report, charts } = now;
+    const { words, report } = now;
+    const { charts, tables } = this.#exported;
     const say = (/** @type {string} */ id) => words.text(`share.${id}`);
     for (const [id, head] of Object.entries(this.heads)) {
       setText(head, say(`head.${id}`));
@@ -125,7 +126,7 @@ export class ShareBox {
     setText(this.story, say(`story.${story?.kind ?? 'none'}`));
     this.lesson.hidden = !now.can.tools || !report.linkComplete || report.missing.length > 0;
     offer(this.chart, charts, say('chart'));
-    offer(this.table, now.said.tables.map((id) => ({ id, title: plain(now.table(id)?.caption ?? []) })), say('head.table'));
+    offer(this.table, tables, say('head.table'));
     const file = offlineFile();
     this.whole.hidden = file === null;
     setText(this.offline, say('offline'));
@@ -175,6 +176,10 @@ export class ShareBox {
     return /** @type {Shown} */ (this.#now);
   }
 
+  get #exported() {
+    return exported(this.#shown, this.#stage);
+  }
+
   get #site() {
     return siteOf(this.#stage.full());
   }
@@ -191,23 +196,20 @@ export class ShareBox {
     if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage, () => this.#savePng()).open();
   }
 
-  /** @param {Shown} now */
-  #markdown({ fix }) {
-    const whole = this.#stage.whole();
-    const text = whole?.markdown(fix?.id ?? '') ?? '';
-    whole?.free();
+  #markdown() {
+    const text = this.#exported.markdown();
     return (/** @type {string} */ fragment) => `${text}\n[${NAME}](<${this.#address(fragment).replace(/[<>\\]/g, encodeURIComponent)}>)\n`;
   }
 
   /** What is drawn, and how it is called. @returns {{chart: string, subject: import('./picture.js').Subject, names: (string | undefined)[]} | null} */
   #subject() {
-    const { report, words, lead, charts, preset, frame } = this.#shown;
+    const { report, words, frame } = this.#shown;
+    const { lead, description, subject, preset, legend, charts } = this.#exported;
     const chart = charts.find(({ id }) => id === this.chart.value) ?? charts[0];
     if (!chart) return null;
     const { id, width, height, title } = chart;
     const site = this.#site;
     const style = getComputedStyle(frame);
-    const colour = (/** @type {string} */ name) => style.getPropertyValue(`--cp-${name}`).trim();
     return {
       chart: id,
       names: [report.settings.panel, id, preset?.id],
@@ -217,12 +219,12 @@ export class ShareBox {
         draw: (canvas, ratio) => this.#stage.picture(id, canvas, width, height, ratio),
         said: {
           title: inLine(lead),
-          caption: caption(id, title, report, words),
+          // The legend is that of the first chart.
+          ...(chart === charts[0] ? { caption: subject, legend } : { caption: `${title}. ${subject}` }),
           source: [NAME, site && shortAddress(site), preset && words.text(`presets.${preset.id}`)].filter(Boolean).join(' · '),
         },
-        // The explanation may name pasted client ids, and imported keys that the image does not show.
-        description: this.#shown.state.scenario.clientIds || importedIn(report.link).length > 0 ? lead : this.#shown.text,
-        colours: { surface: colour('surface'), ink: colour('ink'), ink2: colour('ink2'), ink3: colour('ink3') },
+        description,
+        colour: (name) => style.getPropertyValue(`--cp-${name}`).trim(),
       },
     };
   }
@@ -302,7 +304,7 @@ export class ShareBox {
   async saveTable(table, now, forSheets) {
     this.update(now);
     this.#writing.abort();
-    const whole = this.#stage.whole();
+    const whole = this.#exported.whole();
     if (!whole) return true;
     this.#writing = new AbortController();
     try {
@@ -314,7 +316,7 @@ export class ShareBox {
         this.#askForm(parts.some(hasMarks) ? table : '');
         if (this.#asked) return false;
       }
-      const saved = this.#save(new Blob(/** @type {BlobPart[]} */ (parts), { type: 'text/csv;charset=utf-8' }), fileName([table, now.preset?.id, forSheets ? 'spreadsheet' : null], 'csv'));
+      const saved = this.#save(new Blob(/** @type {BlobPart[]} */ (parts), { type: 'text/csv;charset=utf-8' }), fileName([table, this.#exported.preset?.id, forSheets ? 'spreadsheet' : null], 'csv'));
       if (!saved) this.#offer(await new Blob(/** @type {BlobPart[]} */ (parts)).text());
       return saved;
     } finally {
@@ -343,14 +345,4 @@ function offer(select, all, label) {
     select.replaceChildren(...all.map(({ id, title }) => el('option', { value: id }, title)));
   select.hidden = all.length < 2;
   setAttribute(select, 'aria-label', label);
-}
-
-/**
- * What the picture shows, where the page around it says so in elements of its own.
- * @param {string} chart @param {string} title @param {import('../base/engine.js').Report} report @param {import('../base/words.js').Words} words
- */
-function caption(chart, title, report, words) {
-  const id = ['share.caption.change.', 'share.caption.'].slice(report.change ? 0 : 1).map((start) => start + chart).find((one) => words.has(one));
-  const { a, b } = (report.change?.held ?? report).settings;
-  return id ? words.text(id, { a: a.name, b: b.name }) : title;
 }

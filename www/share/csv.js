@@ -5,6 +5,7 @@
  * @property {(id: string, from: number, to: number, forSheets: boolean) => Uint8Array | undefined} csv some rows of a table, its heads before the first; nothing past the last
  * @property {(picture: string, isCompact?: boolean) => string} figure the open panel as HTML that needs no script, with a picture as HTML in it
  * @property {(fix: string) => string} markdown the open panel for a ticket, with the fix of this id
+ * @property {(fix: string) => string} previewMarkdown the same if this scenario is the preview of that fix
  * @property {() => void} free
  */
 

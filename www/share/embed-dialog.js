@@ -35,7 +35,7 @@ export class EmbedDialog {
 
   /** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
   constructor(stage, saveImage) {
-    this.#stage = { ...stage, whole: () => stage.whole(this.#confirming) };
+    this.#stage = { ...stage, whole: () => stage.whole([], this.#confirming) };
     const shown = stage.shown();
     const { host } = /** @type {ShadowRoot} */ (shown.frame.getRootNode());
     this.#kept = choicesFor(host, shown);

@@ -15,7 +15,7 @@ export function panelFallback(stage, isCompact, charts) {
   const picture = charts((width, dark) => {
     if (!chart) return '';
     const height = stage.height(chart.id, width);
-    return inlined(stage.svg(chart.id, width, height, dark), chart.label);
+    return inlined(stage.embedSvg(chart.id, width, height, dark), chart.label);
   });
   // Listing every row is slow, so it waits until the HTML is needed.
   const html = () => {

@@ -1,5 +1,6 @@
 // A chart as a file: the drawn picture with a strip that says what it shows and where it comes from.
 
+import { pathAttributes } from '../ui/swatches.js';
 import { el } from '../ui/dom.js';
 import { fontAttributes, xml } from './svg.js';
 import { layOut } from './strip.js';
@@ -10,9 +11,9 @@ import { layOut } from './strip.js';
  * @property {number} width of the picture, in CSS pixels
  * @property {number} height
  * @property {(canvas: HTMLCanvasElement, ratio: number) => void} draw
- * @property {{title: string, caption: string, source: string}} said
+ * @property {import('./strip.js').Texts} said
  * @property {string} description the whole sentence
- * @property {Record<'surface' | 'ink' | 'ink2' | 'ink3', string>} colours
+ * @property {(name: string) => string} colour the value of a `--cp-` property
  */
 
 /** Chromium and Firefox make no canvas that is longer than the first or has more pixels than the second; others less, and say so. */
@@ -33,14 +34,18 @@ export function laidOut({ said, width, height }, minTop) {
 
 /** The picture as SVG. @param {Subject} subject @param {string} chart as the engine writes it */
 export function svgText(subject, chart) {
-  const { width, height, left, top, lines } = laidOut(subject);
-  const { said, description, colours } = subject;
+  const { width, height, left, top, lines, symbols } = laidOut(subject);
+  const { said, description, colour } = subject;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" xml:space="preserve">`,
     `<title>${xml(said.title)}</title>`,
     `<desc>${xml([description, said.caption, said.source].filter(Boolean).join('\n'))}</desc>`,
-    `<rect width="${width}" height="${height}" fill="${xml(colours.surface)}"/>`,
-    ...lines.map(({ text, x, y, font, tone }) => `<text x="${x}" y="${y}" ${fontAttributes(font)} fill="${xml(colours[tone])}">${xml(text)}</text>`),
+    `<rect width="${width}" height="${height}" fill="${xml(colour('surface'))}"/>`,
+    ...lines.map(({ text, x, y, font, tone }) => `<text x="${x}" y="${y}" ${fontAttributes(font)} fill="${xml(colour(tone))}">${xml(text)}</text>`),
+    ...symbols.flatMap(({ x, y, paths }) => paths.map((path) => {
+      const attributes = Object.entries(pathAttributes(path, colour)).map(([name, value]) => ` ${name}="${xml(value)}"`);
+      return `<path transform="translate(${x} ${y})"${attributes.join('')}/>`;
+    })),
     `<g transform="translate(${left} ${top})">`,
     chart,
     '</g>',
@@ -62,21 +67,30 @@ export async function pngBlob(subject, scale) {
 }
 
 /** Draws the chart and its texts on a new canvas. @param {Subject} subject @param {Layout} layout @param {number} scale */
-export function painted(subject, { width, height, left, top, lines }, scale) {
-  const { colours } = subject;
+export function painted(subject, { width, height, left, top, lines, symbols }, scale) {
+  const { colour } = subject;
   const drawn = el('canvas', { width: Math.round(subject.width * scale), height: Math.round(subject.height * scale) });
   subject.draw(drawn, scale);
   const canvas = el('canvas', { width: Math.round(width * scale), height: Math.round(height * scale) });
   const context = canvas.getContext('2d');
   if (!context) return null;
-  context.fillStyle = colours.surface;
+  context.fillStyle = colour('surface');
   context.fillRect(0, 0, canvas.width, canvas.height);
   context.drawImage(drawn, left * scale, top * scale);
   context.scale(scale, scale);
   for (const { text, x, y, font, tone } of lines) {
     context.font = font;
-    context.fillStyle = colours[tone];
+    context.fillStyle = colour(tone);
     context.fillText(text, x, y);
+  }
+  for (const { x, y, paths } of symbols) {
+    context.setTransform(scale, 0, 0, scale, x * scale, y * scale);
+    for (const { d, fill, stroke, width: lineWidth = 1, dash = [] } of paths) {
+      Object.assign(context, { fillStyle: fill ? colour(fill) : 'transparent', strokeStyle: stroke ? colour(stroke) : 'transparent', lineWidth });
+      context.setLineDash(dash);
+      context.fill(new Path2D(d));
+      context.stroke(new Path2D(d));
+    }
   }
   return context;
 }

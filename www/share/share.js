@@ -8,21 +8,22 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @typedef {object} ShareStage What sharing asks of the element around it.
  * @property {() => string | null} full the address of the full page, if it is known
  * @property {(chart: string, width: number) => number} height of a chart, in pixels
- * @property {(chart: string, canvas: HTMLCanvasElement, width: number, height: number, ratio: number, dark?: boolean) => void} picture draws without what is pointed at
- * @property {(chart: string, width: number, height: number, dark?: boolean) => string} svg the same as an SVG document
+ * @property {(chart: string, canvas: HTMLCanvasElement, width: number, height: number, ratio: number) => void} picture draws without what is pointed at
+ * @property {(chart: string, width: number, height: number) => string} svg the same as an SVG document
+ * @property {(chart: string, width: number, height: number, dark: boolean) => string} embedSvg the same without a preview
  * @property {(link: string) => import('./gif.js').Scene} scene
  * @property {(field: string, text: string) => void} edit
  * @property {(name: string, text?: string) => void} openLesson
  * @property {() => Promise<void>} loadAllWords
  * @property {() => string} link
- * @property {(fields?: string) => import('./csv.js').Whole | null} whole everything with all rows, until it is freed
+ * @property {(edits?: import('../state/scenario.js').Field[], fields?: string) => import('./csv.js').Whole | null} whole everything with all rows, until it is freed
  * @property {import('./embed-assumed.js').Peek} peek
  * @property {() => import('./embed-columns.js').ReadColumns | null} columnReader
  * @property {() => import('../element/working.js').Working} working says that something takes long
  */
 /**
  * @typedef {object} More What can be shared beside what is shown.
- * @property {string} lead the outcome in words
+ * @property {string} lead the outcome in words, without a preview
  * @property {string} text the whole sentence
  * @property {{id: string, title: string, width: number, height: number}[]} charts
  * @property {{id: string, link: string} | null} preset

@@ -1,10 +1,15 @@
 // The strip around a picture: what it shows above it, where it comes from below it.
 
+import { SWATCHES, SWATCH_HEIGHT } from '../ui/swatches.js';
+
 /** The engine's own families (`SANS` in `src/chart.rs`), so that a strip reads as part of its picture. */
 export const SANS = 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", sans-serif';
 
 /** Space around the picture and the strip's texts, in CSS pixels. */
 const MARGIN = 16;
+/** Space between a legend's symbol and its text, and between its entries. */
+const SYMBOL_GAP = 7;
+const ENTRY_GAP = 18;
 
 /**
  * The texts: size and height of a line in CSS pixels, and the lines that one takes at most.
@@ -17,11 +22,13 @@ const TEXTS = {
 };
 
 /** @typedef {{text: string, x: number, y: number, font: string, tone: 'ink' | 'ink2' | 'ink3'}} Line */
-/** @typedef {{width: number, height: number, left: number, top: number, lines: Line[]}} Layout */
+/** @typedef {{x: number, y: number, paths: import('../ui/swatches.js').Path[]}} Symbol */
+/** @typedef {{width: number, height: number, left: number, top: number, lines: Line[], symbols: Symbol[]}} Layout */
+/** The caption and the legend may be empty. @typedef {{title: string, caption: string, legend?: {swatch: string, text: string}[], source: string}} Texts */
 
 /**
  * Where everything goes around a picture.
- * @param {{title: string, caption: string, source: string}} said the caption may be empty
+ * @param {Texts} said
  * @param {number} width of the picture
  * @param {number} height of the picture
  * @param {(text: string, font: string) => number} measure the width of a text in a font
@@ -43,8 +50,37 @@ export function layOut(said, width, height, measure, minTop = 0) {
   write('caption');
   const top = Math.max(y + 8, minTop);
   y = top + height + 8;
+  const legend = layOutLegend(said.legend ?? [], width, y, measure);
+  lines.push(...legend.lines);
+  y = legend.bottom;
   write('source');
-  return { width: width + 2 * MARGIN, height: y + MARGIN - 6, left: MARGIN, top, lines };
+  return { width: width + 2 * MARGIN, height: y + MARGIN - 6, left: MARGIN, top, lines, symbols: legend.symbols };
+}
+
+/**
+ * The entries side by side, in as many rows as they need.
+ * @param {NonNullable<Texts['legend']>} entries @param {number} width @param {number} top @param {(text: string, font: string) => number} measure
+ */
+function layOutLegend(entries, width, top, measure) {
+  const { font, line, most } = TEXTS.source;
+  /** @type {Line[]} */
+  const lines = [];
+  /** @type {Symbol[]} */
+  const symbols = [];
+  let [x, y] = [0, top];
+  for (const { swatch, text } of entries) {
+    const symbol = SWATCHES[swatch];
+    const indent = symbol ? symbol.width + SYMBOL_GAP : 0;
+    const length = indent + measure(text, font);
+    if (x > 0 && x + length > width) [x, y] = [0, y + line];
+    if (symbol) symbols.push({ x: MARGIN + x, y: y + (line - SWATCH_HEIGHT) / 2, paths: symbol.paths });
+    wrap(text, width - indent, most, (part) => measure(part, font)).forEach((part, index) => {
+      y += index > 0 ? line : 0;
+      lines.push({ text: part, x: MARGIN + x + indent, y: y + Math.round(line * 0.74), font, tone: 'ink2' });
+    });
+    x += length + ENTRY_GAP;
+  }
+  return { lines, symbols, bottom: entries.length > 0 ? y + line + 6 : top };
 }
 
 /** A text as it stands in a line: a number and its sign stay together. @param {string} text */

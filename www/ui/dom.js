@@ -165,16 +165,21 @@ const SIGNS = {
  * A sign or icon; hidden from assistive technology, since the word beside it says it.
  * @param {string} name
  */
-export function sign(name) {
-  const svg = document.createElementNS(SVG, 'svg');
-  svg.setAttribute('viewBox', '0 0 16 16');
-  svg.setAttribute('class', `sign ${name}`);
-  svg.setAttribute('aria-hidden', 'true');
-  for (const [tag, attributes] of SIGNS[name] ?? []) {
-    const part = document.createElementNS(SVG, tag);
-    for (const [key, value] of Object.entries(attributes)) part.setAttribute(key, String(value));
-    svg.append(part);
-  }
+export const sign = (name) => drawing({ viewBox: '0 0 16 16', class: `sign ${name}` }, SIGNS[name] ?? []);
+
+/**
+ * A decorative SVG element.
+ * @param {Record<string, string | number>} attributes
+ * @param {readonly (readonly [string, Record<string, string | number>])[]} parts each one's tag and attributes
+ */
+export function drawing(attributes, parts) {
+  const create = (/** @type {string} */ tag, /** @type {Record<string, string | number>} */ values) => {
+    const element = document.createElementNS(SVG, tag);
+    for (const [key, value] of Object.entries(values)) element.setAttribute(key, String(value));
+    return element;
+  };
+  const svg = create('svg', { ...attributes, 'aria-hidden': 'true' });
+  svg.append(...parts.map(([tag, values]) => create(tag, values)));
   return svg;
 }
 
