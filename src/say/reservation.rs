@@ -112,13 +112,7 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
             let lead = if may_look_up { "reserved.nulls.global" } else { "reserved.nulls.lead" };
             (voice.message(lead), Text::join([null_keys(voice), plain.lead]))
         }
-        Reason::MissingAssignor => {
-            let values = values![library = library_without_assignor(&report.settings).unwrap_or_default()];
-            (
-                voice.message_with("reserved.assignor.lead", &values),
-                voice.message_with("reserved.assignor.rest", &values),
-            )
-        }
+        Reason::MissingAssignor => missing_assignor(voice),
         Reason::UncheckedTopic(topic) => {
             let name = voice.shorten(report.topic_summary(topic).name);
             (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
@@ -184,6 +178,11 @@ fn collision(voice: &Voice) -> Option<(Text, Text)> {
     let [key, name] = tagging.rename.first_collision()?.map(|name| voice.short_key(Some(&report::label(&name))));
     let rest = voice.message_with("groups.collisions.rest", &values![key = key, name = name]);
     Some((voice.count_if_any("groups.collisions", tagging.collisions), rest))
+}
+
+fn missing_assignor(voice: &Voice) -> (Text, Text) {
+    let values = values![library = library_without_assignor(&voice.report.settings).unwrap_or_default()];
+    (voice.message_with("reserved.assignor.lead", &values), voice.message_with("reserved.assignor.rest", &values))
 }
 
 /// The library's default assignor, and the assumed one.

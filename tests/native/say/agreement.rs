@@ -69,6 +69,6 @@ fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
 
 #[test]
 fn a_global_join_without_a_matching_key_says_none() {
-    let rest = voice(&read("join=global&rows=a;b;c&a=60&b=71")).sentence().rest.plain();
+    let rest = voice(&read("topics=2&join=global&rows=a;b;c&a=60&b=71")).sentence().rest.plain();
     assert!(rest.starts_with("None of the 3 keys"), "{rest}");
 }
