@@ -84,7 +84,6 @@ pub fn is_large_sample(mean: f64) -> bool {
 }
 
 /// Whether a load is not even, although it may not be hot. Without a [dispersion](Loads::Sample), it is exact.
-#[cfg(feature = "say")]
 pub fn is_somewhat_uneven(skew: f64, mean: f64, dispersion: Option<f64>) -> bool {
     skew >= MILD && dispersion.is_none_or(|dispersion| (skew - 1.0) * mean >= sampling_error(mean, dispersion))
 }

@@ -36,7 +36,6 @@ impl Report {
     }
 
     /// Whether a foreign-key join looks up topic B with another partitioner than the one that wrote it.
-    #[cfg(feature = "say")]
     pub(crate) fn misroutes_foreign_keys(&self) -> bool {
         self.has_foreign_key_join()
             && super::is_computed(&self.settings.b.client)

@@ -135,7 +135,8 @@ pub fn print_notes(request: &Request, scenario: &Scenario, report: &Report) {
 pub fn name_assumptions(request: &Request, scenario: &Scenario, report: &Report, is_csv: bool) -> crate::Result {
     let is_question = ["missing-value", "assumed-value"].contains(&report.answer.id);
     if let Some(question) = needs(request, report, &report.deciding_values()).filter(|_| is_question) {
-        if is_csv {
+        // The number of masters decides the balance, but no key's name or slot.
+        if is_csv && report.deciding_values().iter().any(|setting| setting.field() != "masters") {
             return Err(question.into());
         }
         terminal::note(&question);

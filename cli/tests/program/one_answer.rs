@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::{Ended, command, finish, root};
 
-#[allow(dead_code, reason = "only its scenarios are used here")]
+#[allow(dead_code, clippy::cast_precision_loss, reason = "only its scenarios are used here")]
 #[path = "../../../tests/native/simulation"]
 mod simulation {
     pub mod generate;

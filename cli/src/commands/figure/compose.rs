@@ -121,7 +121,8 @@ impl Figure {
     }
 
     fn html(&self, pictures: &[(File, f64, f64)]) -> String {
-        let voice = Voice::new(&self.whole, &self.words).conditional();
+        let voice = Voice::new(&self.whole, &self.words);
+        let voice = if voice.assumed_values().plain().is_empty() { voice } else { voice.conditional() };
         let label = escape(&self.chart.map(|chart| voice.chart_label(chart.id())).unwrap_or_default());
         let picture = match (self.asked.picture, pictures) {
             (Picture::None, _) | (_, []) => String::new(),
