@@ -157,7 +157,8 @@ pub fn hashed_part(key: &[u8]) -> &[u8] {
 /// ```
 pub fn hashed_range(key: &[u8]) -> Range<usize> {
     let whole = 0..key.len();
-    let Some(open) = key.iter().position(|byte| *byte == b'{') else {
+    // `contains` tests a word at a time, and most keys have no brace.
+    let Some(open) = key.contains(&b'{').then(|| key.iter().position(|byte| *byte == b'{')).flatten() else {
         return whole;
     };
     let start = open + 1;

@@ -63,6 +63,7 @@ pub use fields::Field;
 pub use input_facts::InputFacts;
 pub use issue::Issue;
 pub use keyed::Keyed;
+pub use literal::Reading;
 pub use seen::{Given, Seen, Sighting};
 pub use setting::Setting;
 pub use shards::Shards;
@@ -324,11 +325,8 @@ pub struct Redis {
     pub client: Option<&'static redis::client::Client>,
     /// The Redis or Valkey version whose replies are simulated; Redis 7.0 by default.
     pub server: redis::server::Server,
-    /// Whether each key is a complete Redis key (`Some(true)`), or is first inserted into the key patterns
-    /// (`Some(false)`). `None` is the default of [`Scenario::has_literal_keys`].
-    pub literal_keys: Option<bool>,
-    /// Whether literal keys that are ids get the key patterns all the same (link field `redis.keys=auto`).
-    pub reads_each_key: bool,
+    /// How keys become Redis keys (link field `redis.keys`). `None` is literal with one topic or own keys, and otherwise patterns.
+    pub reading: Option<Reading>,
     /// The lines whose keys keep their own reading beside a long list (link field `redis.typed`).
     pub typed_lines: Vec<u8>,
     /// The hash tags to try on literal keys.
@@ -532,8 +530,7 @@ impl Default for Scenario {
                 node: None,
                 client: None,
                 server: redis::server::Server::default(),
-                literal_keys: None,
-                reads_each_key: false,
+                reading: None,
                 typed_lines: Vec::new(),
                 tagging: tagging::TagOptions::default(),
             },

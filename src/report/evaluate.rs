@@ -145,10 +145,12 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     for &id in Panel::ALL {
         let model = panel::model(id);
         let is_open = id == scenario.view.panel;
-        let tags_your_key = id == Panel::Redis && scenario.yours.is_some();
+        let names_keys = id == Panel::Redis && (scenario.yours.is_some() || scenario.traces_slot());
         let is_unseen = id == Panel::Redis && options.previews_closed_panels && !may_show_slot(scenario);
-        if is_open || tags_your_key || (includes_other_panels && model.is_in_every_report && !is_unseen) {
-            panel_sections.extend((model.analyze)(if is_open { &context } else { &closed })?);
+        if is_open || names_keys || (includes_other_panels && model.is_in_every_report && !is_unseen) {
+            // Other sections read the names of Redis keys.
+            let at = if id == Panel::Redis { 0 } else { panel_sections.len() };
+            panel_sections.splice(at..at, (model.analyze)(if is_open { &context } else { &closed })?);
         }
     }
     let mut report = shared_sections(&context, assignor_comparison.as_deref(), issues.into())?;
@@ -161,7 +163,7 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
 
 /// Whether a panel other than Redis may name a slot: in a trace, or beside the only key and the null key.
 fn may_show_slot(scenario: &Scenario) -> bool {
-    scenario.view.panel == Panel::Trace || scenario.rows.len() <= 2
+    scenario.traces_slot() || scenario.rows.len() <= 2
 }
 
 /// A report with the sections that do not belong to one panel. The others, and the answer, are left empty.

@@ -1,14 +1,8 @@
 //! The slots and masters of a scenario's keys in a Redis Cluster, with and without hash tags. Start at [`RedisReport`].
 //!
-//! Each *input key*, such as `BBCA`, gives one Redis key per key pattern, such as `market:BBCA` and `notif:BBCA`. These are *related*
-//! keys, and a multi-key command on them fails with `CROSSSLOT` if they are *split* over several slots.
-//! [Literal keys](Scenario::has_literal_keys) are hashed as typed, without a pattern, so they have no related keys. Under
-//! `redis.keys=auto`, keys are literal, except those that are read as *ids*.
-//!
-//! The public types call the Redis keys of one input key a *pair*, since there are usually two patterns.
-//!
-//! The input keys are the record keys of Kafka topics A and B, and usually the same in both. `Placements` has them ranked by traffic, and
-//! `Placed` is one of them; their Kafka partitions are not used here.
+//! An *input key* that is an *id*, such as `BBCA`, gives one Redis key per key pattern, such as `market:BBCA` and `notif:BBCA`. The public
+//! types call these a *pair*. A multi-key command on them fails with `CROSSSLOT` if they are *split* over several slots. Other input keys
+//! are *literal*, and are hashed as typed. The scenario's [`Reading`] says which keys are ids, and `KeyTable` gives each key's names.
 
 use alloc::{boxed::Box, rc::Rc, string::String, vec::Vec};
 use core::ops::Range;
@@ -21,9 +15,8 @@ use crate::{
         balance::{Balance, Loads, Subject, balance},
         keys::{NEVER_HOT, SMALL_LIST},
     },
-    key,
     redis::{Slot, cluster::Cluster, hashed_range, slot},
-    scenario::{PLACEHOLDER, Redis, Scenario},
+    scenario::{Reading, Redis, Scenario, Weight},
 };
 
 #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
@@ -39,7 +32,6 @@ mod ids;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(super) mod list;
 mod load;
-mod naming;
 #[cfg(feature = "say")]
 mod prefixes;
 pub(crate) mod reading;
@@ -48,6 +40,7 @@ mod slots;
 pub(crate) mod spread;
 #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
 pub(crate) mod switch;
+mod table;
 mod tagging;
 mod tags;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
@@ -62,9 +55,10 @@ pub(crate) use example::Example;
 pub(crate) use families::Reason as FamilyReason;
 pub(crate) use families::{Flaw as TagFlaw, Objection};
 pub use load::{MasterRow, SlotRow, TagRow};
-pub(super) use naming::Naming;
-use slots::{SlotTable, SlotsByStrategy, Tagging};
-pub use tagging::{FamilyChoice, FamilyPart, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
+use slots::{SlotTable, SlotsByStrategy};
+pub(crate) use table::KeyTable;
+use table::slots_of;
+pub use tagging::{FamilyChoice, FamilyPart, FamilyPattern, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
 pub(crate) use tagging::{IdReport, Replay};
 use tagging::{Rename, WhatIf};
 pub use tags::HotTag;
@@ -139,9 +133,17 @@ pub struct RedisReport {
     pub hot_tags: Vec<HotTag>,
     /// The replies to the scenario's commands.
     pub command: CommandReport,
-    /// The keys' groups and the hash-tag what-if; `None` unless the Redis panel is open on literal keys.
+    /// The keys' groups and the hash-tag what-if; `None` unless the open panel lists the slots of literal keys.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tagging: Option<Box<TaggingReport>>,
+    #[serde(skip)]
+    pub(crate) table: KeyTable,
+    /// Whether the keys have weights, so that a master's share is one of the traffic and not of the keys.
+    #[serde(skip)]
+    pub(crate) is_weighted: bool,
+    /// The slot of the only input key as it is typed, without a pattern.
+    #[serde(skip)]
+    pub(crate) only_slot: Option<u16>,
 }
 
 /// A *pair*: the Redis keys built from one input key, such as `market:BBCA` and `notif:BBCA`, with their slots and masters.
@@ -166,6 +168,9 @@ pub struct RedisRow {
     pub together: bool,
     /// Whether all keys are on one master, regardless of their slots.
     pub one_master: bool,
+    /// Each of `keys` before the hash-tag switch, escaped for display; empty for a key that is also an id's name.
+    #[serde(skip)]
+    pub(crate) typed_keys: Vec<String>,
 }
 
 /// A Redis key, split around the part that is hashed, with its slot and master. Each part is [escaped for display](label()).
@@ -200,57 +205,57 @@ pub(super) fn report(
     let cluster = redis.cluster();
     let owners = Owners(cluster.owners());
     let what_if = if placements.is_some() { WhatIf::of(scenario, budget)? } else { None };
-    let names = what_if.as_ref().and_then(|what_if| what_if.names.clone());
-    let naming = Naming::with(scenario, names, what_if.as_ref().map(|what_if| &what_if.rename));
-    let rename = naming.rename;
-    let row_of = |key: &Placed| naming.row(&owners, key.id, [key.key, key.key_b]);
+    let names = what_if.as_ref().and_then(|what_if| what_if.names.as_deref());
+    let rename = what_if.as_ref().map_or(&Rename::Keep, |what_if| &what_if.rename);
+    let table = &KeyTable::new(scenario, names.map(|names| names.ids.clone()), rename.clone());
+    let row_of = |key: &Placed| table.row(&owners, key.id, [key.key, key.key_b]);
     let as_given = match placements.filter(|_| what_if.is_none()) {
         Some(placements) => SlotsByStrategy::of(redis, placements.rows, budget)?,
         None => Rc::default(),
     };
-    let by_strategy = what_if.as_ref().map_or(&*as_given, WhatIf::slots);
-    let as_typed = what_if.as_ref().map_or(by_strategy, WhatIf::slots_today);
-    let current = by_strategy.table(Tagging::current(redis));
+    let by_strategy = what_if.as_ref().map_or(&*as_given, |what_if| &what_if.renamed.slots);
+    let as_typed = what_if.as_ref().map_or(by_strategy, |what_if| &what_if.today.slots);
+    let current = by_strategy.table(redis.tags);
     let mut same_master_only = 0;
     let mut example = None;
     if let Some(placements) = placements {
-        same_master_only = count_same_master_only(redis, current, &cluster, &owners, placements)?;
-        let default_example = default_example_key(redis, current, placements)?;
-        let selected_by_user = placements.pinned();
-        example = selected_by_user.or(default_example);
+        same_master_only = count_same_master_only(table, current, &cluster, &owners, placements)?;
+        example = placements.pinned().or(default_example_key(table, current, placements)?);
     }
     let keys_ranked = |ranks: Range<usize>| -> Vec<Placed> {
         let Some(placements) = placements else { return Vec::new() };
         placements.ranked().keys_from(ranks.start).take(ranks.len()).collect()
     };
-    let input_keys = placements.map_or(0, |placements| placements.keys);
-    let unlisted_keys = (input_keys as usize).saturating_sub(page.end) as u32;
-    let charted_keys = input_keys.min(MAX_DRAWN as u32);
+    let (input_keys, heaviest) = (placements.map_or(0, |placements| placements.keys), keys_ranked(0..FIX_CANDIDATES));
+    let has_weight = |(placements, key): (&Placements, &Placed)| placements.rows.weight(key.id as usize) != Weight::ONE;
     let is_untagged = !current.has_hash_tag;
     let is_always_split = input_keys > 0 && current.load.input_keys_in_one_slot == 0;
     // Literal keys have no related keys, so there is no default `MGET` for them.
     let command_example = if scenario.has_literal_keys() { None } else { example.as_ref() };
-    let [together_plain, together_tagged] = match &naming.names {
+    let [together_plain, together_tagged] = match names {
         Some(names) => names.split_ids.map(|split| input_keys - split),
         None => [&by_strategy.no_tag, &by_strategy.whole_key].map(|table| table.load.input_keys_in_one_slot),
     };
-    let has_tagged_keys = if naming.names.is_some() { *rename != Rename::Keep } else { redis.tags };
     let key_of = |row: u32| match &what_if {
         Some(what_if) => what_if.new_name(row),
         None => Some(placements?.get(row)?.key.into()),
     };
     let report = RedisReport {
         input_keys,
-        keys_in_one_slot: if has_tagged_keys { together_tagged } else { together_plain },
+        keys_in_one_slot: if table.tags_ids && (names.is_some() || redis.tags) {
+            together_tagged
+        } else {
+            together_plain
+        },
         together_plain,
         keys_in_one_slot_with_tags: together_tagged,
         same_master_only,
         never: is_always_split && is_untagged,
         xor: if is_untagged { current.xor.constant() } else { None },
-        tagged_example: tagged_mget(redis, &keys_ranked(0..FIX_CANDIDATES)),
-        more: unlisted_keys,
+        tagged_example: tagged_mget(table, &heaviest),
+        more: (input_keys as usize).saturating_sub(page.end) as u32,
         rows: keys_ranked(page).iter().map(row_of).collect(),
-        drawn: charted_keys,
+        drawn: input_keys.min(MAX_DRAWN as u32),
         example: example.as_ref().map(row_of),
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),
         masters: current.load.master_rows(&cluster, &owners),
@@ -260,8 +265,10 @@ pub(super) fn report(
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
         command: if *rename == Rename::Keep {
             let mut command = match placements {
-                Some(placements) => cached_command_report(redis, &cluster, &owners, command_example, placements)?,
-                None => command_report(redis, &cluster, &owners, None),
+                Some(placements) => {
+                    cached_command_report(redis, table, &cluster, &owners, command_example, placements)?
+                }
+                None => command::report(redis, &cluster, &owners, None),
             };
             if let Some(what_if) = &what_if {
                 command.spell_fix_as(&what_if.when_on, redis, &cluster, &owners);
@@ -276,112 +283,79 @@ pub(super) fn report(
             .filter(|_| scenario.lists_literal_keys())
             .map(|(what_if, placements)| what_if.report(scenario, &owners, placements).map(Box::new))
             .transpose()?,
+        table: table.clone(),
+        is_weighted: placements.zip(heaviest.first()).is_some_and(has_weight)
+            || current.load.input_weight() != Weight::whole(input_keys.into()),
+        only_slot: heaviest.first().filter(|_| input_keys == 1).map(|only| slot(&crate::key::text(only.key)).get()),
     };
     Ok((report, as_typed.no_tag.load.master_rows(&cluster, &owners).iter().map(|row| row.share).collect()))
 }
 
-/// Evaluates the user's commands, or else an `MGET` of the Redis keys that are built from `example`.
-fn command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, example: Option<&Placed>) -> CommandReport {
-    let Some(example) = example else { return command::report(redis, cluster, owners, None) };
-    let example_keys = RelatedKeys::new(redis, example, Tagging::current(redis)).keys;
-    let mut report = command::report(redis, cluster, owners, Some(example_keys));
-    // `command::report` has to guess which part of the keys to tag, and may find none. For the generated `MGET` that part is known: it is
-    // the input key, or else the part that the keys of topics A and B share.
-    if report.is_example
-        && let Some(tagged_keys) =
-            keys_fixed_by_tag(redis, example).or_else(|| keys_fixed_by_shared_part(redis, example))
-    {
-        report.set_missing_tagged_command(&command::mget(&tagged_keys));
-    }
-    report
-}
-
-/// No Kafka setting changes the simulated commands.
+/// Evaluates the user's commands, or else an `MGET` of the Redis keys of `example`. No Kafka setting changes the result.
 fn cached_command_report(
     redis: &Redis,
+    table: &KeyTable,
     cluster: &Cluster,
     owners: &Owners,
     example: Option<&Placed>,
     placements: &Placements,
 ) -> Resumable<CommandReport> {
     static COMMANDS: Job<(Redis, Option<u32>), CommandReport> = Job::with_cache_size(2);
+    let compute = || {
+        let names = example.map(|key| table.of_listed([key.key, key.key_b]));
+        let mut report = command::report(redis, cluster, owners, names.clone());
+        // `command::report` has to guess which part of the keys to tag. Here it is the input key, or else the part that topics A and B share.
+        if let Some((key, names)) = example.zip(names).filter(|(_, names)| report.is_example && is_split(names))
+            && let Some(tagged) = keys_fixed_by_tag(table, key)
+                .or_else(|| crate::redis::tag::in_braces(&names.iter().map(Vec::as_slice).collect::<Vec<_>>()))
+        {
+            report.set_missing_tagged_command(&command::mget(&tagged));
+        }
+        Ok(report)
+    };
     let at = (placements.rows.cache(), (redis.clone(), example.map(|key| key.id)));
-    let report = COMMANDS.once(at, placements.budget, 0, || Ok(command_report(redis, cluster, owners, example)))?;
-    Ok(Rc::unwrap_or_clone(report))
+    Ok(Rc::unwrap_or_clone(COMMANDS.once(at, placements.budget, 0, compute)?))
 }
 
-/// The Redis keys with the input key as their hash tag; `None` unless they are split now and that tag puts them in one slot.
-fn keys_fixed_by_tag(redis: &Redis, input_key: &Placed) -> Option<Vec<Vec<u8>>> {
-    let current = RelatedKeys::new(redis, input_key, Tagging::current(redis));
-    let tagged = RelatedKeys::new(redis, input_key, Tagging::WholeKey);
-    (!current.is_in_one_slot() && tagged.is_in_one_slot()).then_some(tagged.keys)
-}
-
-/// The Redis keys with their longest shared part as the hash tag, as for a salted or composite key; `None` unless they are split now.
-fn keys_fixed_by_shared_part(redis: &Redis, input_key: &Placed) -> Option<Vec<Vec<u8>>> {
-    let current = RelatedKeys::new(redis, input_key, Tagging::current(redis));
-    let keys: Vec<_> = current.keys.iter().map(Vec::as_slice).collect();
-    crate::redis::tag::in_braces(&keys).filter(|_| !current.is_in_one_slot())
-}
-
-/// The settings that decide which Redis keys are built, as a cache key.
-#[derive(PartialEq)]
-struct KeySettings {
-    patterns: Vec<String>,
-    tagging: Tagging,
-}
-
-impl KeySettings {
-    fn of(redis: &Redis) -> Self {
-        Self { patterns: redis.patterns().map(String::from).collect(), tagging: Tagging::current(redis) }
-    }
+/// The Redis keys with the input key as their hash tag; `None` unless patterns split them now and that tag puts them in one slot.
+fn keys_fixed_by_tag(table: &KeyTable, key: &Placed) -> Option<Vec<Vec<u8>>> {
+    let key = (table.reading == Reading::Patterns).then_some([key.key, key.key_b])?;
+    Some(table.fill(key, true)).filter(|tagged| is_split(&table.of_listed(key)) && !is_split(tagged))
 }
 
 /// Counts the input keys whose Redis keys are on one master, but in different slots.
 fn count_same_master_only(
-    redis: &Redis,
-    table: &SlotTable,
+    table: &KeyTable,
+    slots: &SlotTable,
     cluster: &Cluster,
     owners: &Owners,
     placements: &Placements,
 ) -> Resumable<u32> {
-    struct Progress {
-        remaining: Range<usize>,
-        count: u32,
-    }
-    const COST_PER_ROW: usize = 1;
-    static SAME_MASTER: Job<(KeySettings, Cluster), Progress> = Job::with_cache_size(2);
-
+    static SAME_MASTER: Job<(KeyTable, Cluster), (Range<usize>, u32)> = Job::with_cache_size(2);
     let Placements { rows, budget, .. } = *placements;
     let is_same_master_only = |slots: &&[Slot]| !is_one_slot(slots) && owners.have_one_master(slots);
-    let start = || Ok(Progress { remaining: 0..rows.len(), count: 0 });
-    let resume = |Progress { remaining, count }: &mut Progress| {
-        budget.scan(remaining, COST_PER_ROW, |range| {
-            *count += table.slots_in(range).filter(is_same_master_only).count() as u32;
-        })
+    let resume = |(remaining, count): &mut (Range<usize>, u32)| {
+        budget.scan(remaining, 1, |range| *count += slots.slots_in(range).filter(is_same_master_only).count() as u32)
     };
-    // The count is cached with the input keys. `?` pauses when the budget runs out.
-    let cache_key = (KeySettings::of(redis), cluster.clone());
-    Ok(SAME_MASTER.run((rows.cache(), cache_key), budget, start, resume)?.count)
+    let at = (rows.cache(), (table.clone(), cluster.clone()));
+    Ok(SAME_MASTER.run(at, budget, || Ok((0..rows.len(), 0)), resume)?.1)
 }
 
 /// The example for the report's text if the user selected none: the heaviest input key whose Redis keys are split, or else the heaviest.
 fn default_example_key<'a>(
-    redis: &Redis,
-    table: &SlotTable,
+    table: &KeyTable,
+    slots: &SlotTable,
     placements: &Placements<'a>,
 ) -> Resumable<Option<Placed<'a>>> {
-    static EXAMPLE: Job<KeySettings, Search> = Job::with_cache_size(2);
+    static EXAMPLE: Job<KeyTable, Search> = Job::with_cache_size(2);
     let Placements { rows, budget, keys: input_keys, .. } = *placements;
     let heaviest_first = rows.by_weight();
-    let wants_split_keys = redis.patterns().count() > 1 && table.load.input_keys_in_one_slot != input_keys;
+    let wants_split_keys = table.reading == Reading::Patterns && slots.load.input_keys_in_one_slot != input_keys;
     let is_example = |rank: usize| {
-        let Some(key) = placements.get(heaviest_first[rank]) else { return false };
-        let is_split = !RelatedKeys::new(redis, &key, Tagging::current(redis)).is_in_one_slot();
-        is_split == wants_split_keys
+        let key = placements.get(heaviest_first[rank]);
+        key.is_some_and(|key| !wants_split_keys || is_split(&table.of_listed([key.key, key.key_b])))
     };
-    // The rank is cached with the input keys. `?` pauses when the budget runs out.
-    let rank = EXAMPLE.find((rows.cache(), KeySettings::of(redis)), budget, heaviest_first.len(), &is_example)?;
+    let rank = EXAMPLE.find((rows.cache(), table.clone()), budget, heaviest_first.len(), &is_example)?;
     Ok(rank.and_then(|rank| placements.get(heaviest_first[rank])))
 }
 
@@ -394,18 +368,10 @@ fn renamed_command_report(redis: &Redis, cluster: &Cluster, owners: &Owners, ren
 }
 
 impl RedisReport {
-    /// The row that the reader's key would have among the scenario's. One that starts with a pattern's prefix is complete.
+    /// The row that the reader's key would have among the scenario's.
     pub(super) fn row_of(&self, scenario: &Scenario, id: u32, key: &[u8]) -> RedisRow {
-        let (naming, owners) = (Naming::new(scenario, self), Owners(scenario.redis.cluster().owners()));
-        let has_prefix = |pattern: &str| {
-            let prefix = pattern.split(PLACEHOLDER).next().unwrap_or_default().trim_end_matches('{');
-            !prefix.is_empty() && key.starts_with(prefix.as_bytes())
-        };
-        if naming.redis.patterns().any(has_prefix) {
-            return naming::row(&naming.redis.for_literal_keys(), &owners, id, [key; 2], &[key.into()]);
-        }
         let in_group = self.tagging.as_ref().and_then(|tagging| Some(tagging.reader_key.as_ref()?.names.clone()));
-        naming::row(&naming.redis, &owners, id, [key; 2], &in_group.unwrap_or_else(|| naming.of_new(key)))
+        self.table.row_of_new(&Owners(scenario.redis.cluster().owners()), id, key, in_group)
     }
 
     /// The keys that are read as ids, if there are any.
@@ -435,11 +401,6 @@ impl RedisReport {
         members.find(|member| member.id == id).map(|member| &member.key)
     }
 
-    /// Whether the keys have weights, so that a master's share is one of the traffic and not of the keys.
-    pub(crate) fn is_weighted(&self) -> bool {
-        self.masters.iter().any(|master| master.weight.total_cmp(&master.keys.into()).is_ne())
-    }
-
     /// The number of Redis keys on the masters.
     fn placed_keys(&self) -> u32 {
         self.masters.iter().map(|master| master.keys).sum()
@@ -452,7 +413,7 @@ impl RedisReport {
 
     /// Whether the keys are too few to overload anything. One slot for all of them is what a hash tag is for.
     pub(crate) fn is_never_hot(&self) -> bool {
-        self.input_keys <= NEVER_HOT && self.placed_keys() <= NEVER_HOT && !self.is_weighted()
+        self.input_keys <= NEVER_HOT && self.placed_keys() <= NEVER_HOT && !self.is_weighted
     }
 
     /// Adds these keys to `rows`, unless the section lists no keys or all of them.
@@ -462,8 +423,8 @@ impl RedisReport {
         if self.more == 0 || unlisted.peek().is_none() {
             return;
         }
-        let (naming, owners) = (Naming::new(scenario, self), Owners(scenario.redis.cluster().owners()));
-        let rows: Vec<_> = unlisted.map(|key| naming.row(&owners, key.id, [key.key, key.key_b])).collect();
+        let owners = Owners(scenario.redis.cluster().owners());
+        let rows: Vec<_> = unlisted.map(|key| self.table.row(&owners, key.id, [key.key, key.key_b])).collect();
         self.more -= rows.len() as u32;
         self.rows.extend(rows);
     }
@@ -488,7 +449,7 @@ impl RedisReport {
         let is_enough = self.input_keys > 1 && !self.is_never_hot();
         let Some(skew) = self.skew().filter(|_| is_enough) else { return Balance::Undecided };
         let mean_keys = f64::from(self.input_keys) / self.masters.len() as f64;
-        let loads = if self.is_weighted() { Loads::Weights { skew } } else { Loads::Counts { skew, mean: mean_keys } };
+        let loads = if self.is_weighted { Loads::Weights { skew } } else { Loads::Counts { skew, mean: mean_keys } };
         balance(loads, Subject::Masters { mean_keys })
     }
 
@@ -548,9 +509,9 @@ const FIX_CANDIDATES: usize = 100;
 const MAX_FIX_KEY_BYTES: usize = 40;
 
 /// A redis-cli `MGET` for the first input key whose Redis keys hash tags would put in one slot, and that need no escaping in a shell.
-fn tagged_mget(redis: &Redis, keys: &[Placed]) -> Option<String> {
+fn tagged_mget(table: &KeyTable, keys: &[Placed]) -> Option<String> {
     let is_quotable = |tagged_keys: &Vec<Vec<u8>>| tagged_keys.iter().all(|key| fits_in_single_quotes(key));
-    let tagged_keys = keys.iter().filter_map(|key| keys_fixed_by_tag(redis, key)).find(is_quotable)?;
+    let tagged_keys = keys.iter().filter_map(|key| keys_fixed_by_tag(table, key)).find(is_quotable)?;
     let arguments: Vec<_> = tagged_keys.iter().map(|key| String::from_utf8_lossy(key)).collect();
     Some(alloc::format!("redis-cli -c -h localhost MGET '{}'", arguments.join("' '")))
 }
@@ -561,33 +522,8 @@ fn fits_in_single_quotes(key: &[u8]) -> bool {
     key.len() <= MAX_FIX_KEY_BYTES && key.iter().all(is_safe)
 }
 
-/// An input row can have different keys in Kafka topics A and B. The pattern at this index takes topic B's, and all others topic A's.
-const TOPIC_B_PATTERN: usize = 1;
-
-/// The Redis keys built from one input key, one per pattern, and their slots.
-struct RelatedKeys {
-    keys: Vec<Vec<u8>>,
-    slots: Vec<Slot>,
-}
-
-impl RelatedKeys {
-    fn new(redis: &Redis, key: &Placed, tagging: Tagging) -> Self {
-        Self::of(redis, [key.key, key.key_b], tagging)
-    }
-
-    fn of(redis: &Redis, [key_a, key_b]: [&[u8]; 2], tagging: Tagging) -> Self {
-        let adds_hash_tag = tagging == Tagging::WholeKey;
-        let fill = |(index, pattern)| {
-            let input_key = if index == TOPIC_B_PATTERN { key_b } else { key_a };
-            Redis::fill(pattern, &key::text(input_key), adds_hash_tag)
-        };
-        let keys: Vec<_> = redis.patterns().enumerate().map(fill).collect();
-        Self { slots: keys.iter().map(|key| slot(key)).collect(), keys }
-    }
-
-    fn is_in_one_slot(&self) -> bool {
-        is_one_slot(&self.slots)
-    }
+fn is_split(names: &[Vec<u8>]) -> bool {
+    !is_one_slot(&slots_of(names))
 }
 
 fn is_one_slot(slots: &[Slot]) -> bool {

@@ -7,7 +7,7 @@ use super::{
     evidence::Weighted,
     label,
     placed::{KEY_COLUMN_A, key_column_b},
-    redis::{Naming, RedisKey},
+    redis::RedisKey,
     trace,
 };
 use crate::{
@@ -108,8 +108,8 @@ impl Report {
     /// `None` for a null key in Redis, which has none.
     fn paths(&self, scenario: &Scenario, [key_a, key_b]: [Option<&[u8]>; 2], is_listed: bool) -> Option<Paths> {
         if self.panel() == Panel::Redis {
-            let (naming, key) = (Naming::new(scenario, &self.redis), [key_a.or(key_b)?, key_b.or(key_a)?]);
-            let names = if is_listed { naming.of_listed(key) } else { naming.of_new(key[0]) };
+            let (table, key) = (&self.redis.table, [key_a.or(key_b)?, key_b.or(key_a)?]);
+            let names = if is_listed { table.of_listed(key) } else { table.of_new(key[0]) };
             return Some(Paths::to_slots(names.iter().take(MAX_PATHS).map(Vec::as_slice)));
         }
         let path = |((_, topic), key): ((_, &Topic), Option<&[u8]>)| (key.map(label), trace::of_key(topic, key));

@@ -10,7 +10,7 @@ use super::{
     voice::Topic,
     words::{BETWEEN_KEYS, NOTHING},
 };
-use crate::{report::Keys, scenario::TopicId};
+use crate::{redis::hashed_part, report::Keys, scenario::TopicId};
 
 /// Spreadsheets need it to detect UTF-8.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
@@ -95,15 +95,21 @@ impl Voice<'_> {
             let headers = self.headers(table, splits_key_column);
             write_row(headers.into_iter().map(|header| Some(Cow::Owned(header.into_bytes()))), form, &mut out);
         }
-        for row in &table.rows {
+        let lists_redis_keys = matches!(table.id, "redis-keys" | "redis-renames");
+        // An id has one row for each of its Redis keys.
+        for (index, row) in
+            table.rows.chunk_by(|one, next| one.pick == next.pick).flat_map(|rows| rows.iter().enumerate())
+        {
             // `key_bytes` returns one key per id, so it is of use only if a row has exactly one.
             let key_id = if input_row == InputRow::SharedKey { key_id(row) } else { None };
             let mut fields = row_fields(row, key_id, key_bytes, splits_key_column);
-            // A new name is not in the input, so its exact bytes come from the old one.
-            if let ("redis-renames", Some(tagging), [old, new, ..]) =
-                (table.id, &self.report.redis.tagging, &mut fields[..])
+            // Labels lack the exact bytes of a Redis key, and only its input key has an id.
+            if let Some(key) = key_id.filter(|_| lists_redis_keys).and_then(key_bytes)
+                && let Some(name) = self.report.redis.table.names([&key; 2]).into_iter().nth(index)
+                && let [typed, hashed, ..] = &mut fields[..]
             {
-                *new = old.as_ref().map(|old| tagging.rename.apply(old).into_owned().into());
+                let shown = if table.id == "redis-keys" { hashed_part(&name.hashed) } else { &name.hashed };
+                (*typed, *hashed) = (Some(name.typed.into()), Some(shown.to_vec().into()));
             }
             write_row(fields, form, &mut out);
         }

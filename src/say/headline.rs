@@ -189,8 +189,7 @@ pub(super) fn slot_of_only_key(voice: &Voice) -> Option<Text> {
     if !is_lookup || !is_hashed_as_typed || voice.panel == Panel::Redis {
         return None;
     }
-    let example_row = voice.report.redis.example.as_ref()?;
-    let slot = example_row.keys.first()?.slot;
+    let slot = voice.report.redis.only_slot?;
     Some(voice.message_with("own.slot", &values![slot = slot.to_string()]))
 }
 

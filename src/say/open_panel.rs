@@ -264,6 +264,15 @@ impl Voice<'_> {
         Some(SaidTable { more, ..table.finish().table })
     }
 
+    /// The [first table](Self::first_table), or all the key families if they say how a long list of Redis keys is renamed.
+    #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
+    pub(crate) fn ticket_table(&self, rows: usize) -> Option<SaidTable> {
+        let redis = &self.report.redis;
+        let has_families = redis.what_if().is_some_and(|tagging| !tagging.patterns.is_empty() && tagging.ids.is_none());
+        let is_scan = self.tables().first() == Some(&"redis-renames") && !redis.is_small();
+        if has_families && is_scan { self.table("redis-families") } else { self.first_table(rows) }
+    }
+
     /// The text alternative of the chart with this [id](super::SaidChart::id), for screen readers. It does not repeat the headline.
     #[doc(hidden)]
     pub fn chart_label(&self, chart: &str) -> String {

@@ -174,10 +174,10 @@ fn over_capacity(voice: &Voice, plain: Sentence) -> (Text, Text) {
 
 /// The number of keys whose new name is taken, and one of them.
 fn collision(voice: &Voice) -> Option<(Text, Text)> {
-    let tagging = voice.report.redis.tagging.as_ref()?;
-    let [key, name] = tagging.rename.first_collision()?.map(|name| voice.short_key(Some(&report::label(&name))));
+    let rename = &voice.report.redis.table.rename;
+    let [key, name] = rename.first_collision()?.map(|name| voice.short_key(Some(&report::label(&name))));
     let rest = voice.message_with("groups.collisions.rest", &values![key = key, name = name]);
-    Some((voice.count_if_any("groups.collisions", tagging.collisions), rest))
+    Some((voice.count_if_any("groups.collisions", rename.collisions()), rest))
 }
 
 fn missing_assignor(voice: &Voice) -> (Text, Text) {

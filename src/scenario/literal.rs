@@ -2,8 +2,22 @@
 
 use alloc::{borrow::Cow, collections::BTreeSet, rc::Rc, string::String, vec::Vec};
 
-use super::{PLACEHOLDER, Panel, Redis, Scenario, Setting, Table, TopicId, Weight, tagging::MAX_TAGGED_KEYS};
-use crate::{cache::Budget, redis::lookup};
+use super::{
+    PLACEHOLDER, Panel, Redis, Scenario, Setting, Table, TopicId, Weight, tagging::MAX_TAGGED_KEYS, trace::TraceView,
+};
+use crate::{cache::Budget, choice::choice, redis::lookup};
+
+choice! {
+    /// How a key becomes Redis keys. Set it in [`Redis::reading`].
+    pub enum Reading {
+        /// Every key is an id, which is put into each key pattern.
+        Patterns = "patterns",
+        /// Every key is hashed as typed.
+        Literal = "literal",
+        /// Keys that look like ids get the patterns, and the others are hashed as typed.
+        Auto = "auto",
+    }
+}
 
 /// The patterns of an own scenario's ids, until the user sets others.
 pub(crate) const ASSUMED_PATTERNS: [&str; 2] = ["user:<key>", "cart:<key>"];
@@ -16,36 +30,25 @@ pub(crate) struct RedisSettings {
     for_ids: Option<Redis>,
     input: super::InputFacts,
     is_as_given: bool,
-    has_literal_keys: bool,
+    reading: Reading,
     is_own: bool,
 }
 
-impl Redis {
-    /// These settings with one pattern, which adds nothing.
-    pub(crate) fn for_literal_keys(&self) -> Self {
-        let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
-        Self { tags: false, pattern_a, pattern_b, more_patterns, ..self.clone() }
-    }
-}
-
 impl Scenario {
-    /// Whether each key is hashed as a complete Redis key, rather than first inserted into templates such as [`Redis::pattern_a`].
-    ///
-    /// Unless [`literal_keys`](Redis::literal_keys) decides, it is `true` with one topic or if [`is_own`](Self::is_own) is set.
+    pub(crate) fn reading(&self) -> Reading {
+        self.redis.reading.unwrap_or(if self.single || self.is_own { Reading::Literal } else { Reading::Patterns })
+    }
+
+    /// Whether keys are complete Redis keys, rather than all inserted into templates such as [`Redis::pattern_a`].
     #[doc(hidden)]
     pub fn has_literal_keys(&self) -> bool {
-        self.redis.literal_keys.unwrap_or(self.single || self.is_own)
-    }
-
-    /// Whether the link has `redis.keys=auto`: keys are literal, except that those which are ids get the key patterns.
-    pub(crate) fn reads_each_key(&self) -> bool {
-        self.redis.reads_each_key && self.redis.literal_keys == Some(true)
+        self.reading() != Reading::Patterns
     }
 
     /// The patterns and the switch of ids; `None` unless each key has its own reading. The keys of commands are always as typed.
     pub(crate) fn redis_for_ids(&self) -> Option<Redis> {
         let is_recorded = self.redis.tagging.recording.is_some() || !self.redis.tagging.linked_families.is_empty();
-        if !self.reads_each_key() || is_recorded || self.command_rows().is_some() {
+        if self.reading() != Reading::Auto || is_recorded || self.command_rows().is_some() {
             return None;
         }
         let [pattern_a, pattern_b] = TopicId::PAIR.map(|topic| {
@@ -67,24 +70,27 @@ impl Scenario {
             for_ids: self.redis_for_ids(),
             input: self.input.clone(),
             is_as_given: self.is_as_given,
-            has_literal_keys: self.has_literal_keys(),
+            reading: self.reading(),
             is_own: self.is_own,
         }
     }
 
-    /// The Redis settings in effect.
+    /// The Redis settings in effect. Literal keys have one pattern, which adds nothing.
     pub(crate) fn effective_redis(&self) -> Cow<'_, Redis> {
-        if self.has_literal_keys() { Cow::Owned(self.redis.for_literal_keys()) } else { Cow::Borrowed(&self.redis) }
+        if !self.has_literal_keys() {
+            return Cow::Borrowed(&self.redis);
+        }
+        let (pattern_a, pattern_b, more_patterns) = (PLACEHOLDER.into(), String::new(), Vec::new());
+        Cow::Owned(Redis { tags: false, pattern_a, pattern_b, more_patterns, ..self.redis.clone() })
     }
 
     /// Whether the open panel lists literal Redis keys, which no salt or second key column applies to.
     pub(crate) fn lists_literal_keys(&self) -> bool {
-        self.view.panel == Panel::Redis && self.has_literal_keys()
+        (self.view.panel == Panel::Redis || self.traces_slot()) && self.has_literal_keys()
     }
 
-    /// Whether the open panel can show a key's slot.
-    pub(crate) fn shows_slots(&self) -> bool {
-        matches!(self.view.panel, Panel::Redis | Panel::Trace)
+    pub(crate) fn traces_slot(&self) -> bool {
+        self.view.panel == Panel::Trace && self.trace.view == TraceView::Slot
     }
 
     /// Whether the open panel evaluates a Redis command that the user typed.

@@ -10,7 +10,7 @@ use crate::redis::{
     tag::{is_id, segments},
 };
 
-/// The most keys that are sorted into families. Each takes about 200 bytes.
+/// The most keys that are sorted into families. Each takes 100 to 600 bytes.
 pub(crate) const MAX_TAGGED_KEYS: usize = 5_000_000;
 
 /// How to rename [literal keys](super::Scenario::has_literal_keys). The link fields `redis.tags` and `redis.part` set it.

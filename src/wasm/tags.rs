@@ -11,6 +11,7 @@ use crate::report::redis::{
     TaggingReport, reading,
     switch::{SwitchPosition, TagSwitch},
 };
+use crate::scenario::Reading;
 
 /// What the switch needs besides the report.
 #[derive(Serialize, Tsify)]
@@ -75,10 +76,10 @@ impl View {
         let families =
             redis.tagging.iter().filter(|tagging| tagging.is_from_names).flat_map(|tagging| &tagging.families);
         let guessed = families.map(|row| row.reason.adds_tag() && !row.is_confirmed()).collect();
-        let is_as_typed = self.scenario.lists_literal_keys() && !self.scenario.reads_each_key();
+        let is_as_typed = self.scenario.lists_literal_keys() && self.scenario.reading() == Reading::Literal;
         let may_have_ids = is_as_typed && reading::may_have_ids(&self.scenario);
         let tagged = redis.command.tagged();
-        let typed_tags = redis.tagging.as_ref().map_or(0, |tagging| tagging.typed_tags.min(redis.input_keys));
+        let typed_tags = redis.tagging.as_ref().map_or(0, |tagging| tagging.typed_tags);
         TagTarget {
             of_list,
             typed_tags,

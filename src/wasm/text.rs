@@ -121,14 +121,14 @@ impl View {
     /// The open panel as Markdown for a ticket, with the fix of this id.
     pub fn markdown(&self, language: &Language, fix: &str) -> String {
         let voice = self.voice(language).with_whole_names();
-        voice.markdown(fix, voice.first_table(TAKEN_ROWS).as_ref())
+        voice.markdown(fix, voice.ticket_table(TAKEN_ROWS).as_ref())
     }
 
     /// The same for the preview of a fix. `after` has the fix applied.
     #[wasm_bindgen(js_name = previewMarkdown)]
     pub fn preview_markdown(&self, language: &Language, after: &Self, fix: &str) -> String {
         let [before, after] = [self, after].map(|view| view.voice(language).with_whole_names());
-        before.preview_markdown(&after, fix, after.first_table(TAKEN_ROWS).as_ref())
+        before.preview_markdown(&after, fix, after.ticket_table(TAKEN_ROWS).as_ref())
     }
 
     /// The settings that the charts are drawn for, and which of them are assumed.
@@ -146,10 +146,11 @@ impl View {
         let by_keys =
             Voice::lists_keys(id).then(|| report::compute(&self.scenario, &[], &report::Options::part(rows.clone())));
         let voice = Voice::new(by_keys.as_ref().unwrap_or(&self.report), &words).conditional().with_whole_names();
-        let table = voice.part_of_table(id, if by_keys.is_some() { 0..rows.len() } else { rows })?;
+        let table = voice.part_of_table(id, if by_keys.is_some() { 0..usize::MAX } else { rows })?;
         let exact = |row: usize| self.scenario.rows.name(row);
         let form = CsvForm { line_end: "\r\n", for_sheets };
-        (from == 0 || !table.rows.is_empty()).then(|| voice.csv(&table, from == 0, &exact, form))
+        let has_rows = !table.rows.is_empty() || by_keys.is_some() && (from as usize) < self.scenario.rows.len();
+        (from == 0 || has_rows).then(|| voice.csv(&table, from == 0, &exact, form))
     }
 
     /// The table with this id; `undefined` if there is none. Tables that can be very long are limited to rows `from..to`.

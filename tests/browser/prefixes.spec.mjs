@@ -35,12 +35,12 @@ test('typed ids have editable prefixes beside Redis keys, until the user decline
   await expect(sentence(page)).toContainText('With tags, 4 of 4 groups share a slot.');
 });
 
-test('beside other keys, the footer says that an id counts twice', async ({ page }) => {
+test("beside other keys, the footer says that an id's keys divide its traffic", async ({ page }) => {
   await typeIds(page);
-  const twice = page.getByText('Each id has two keys, so its traffic counts twice');
-  await expect(twice).toBeHidden();
+  const divided = page.getByText('Each id has two keys, which divide its traffic');
+  await expect(divided).toBeHidden();
   await add(page, 'user:1:cart');
-  await expect(twice).toBeVisible();
+  await expect(divided).toBeVisible();
 });
 
 test('long prefixes show where they differ', async ({ page }) => {

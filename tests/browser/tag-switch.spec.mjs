@@ -1,5 +1,6 @@
 // The hash-tag switch, the key list and the What-if label agree, whatever is entered and pressed.
 
+import { slotOf } from '../redis-slot.mjs';
 import { seeded } from '../seeded.mjs';
 import { expect, open, paste, settled, test } from './support.mjs';
 
@@ -14,16 +15,6 @@ const SHAPES = [
   '{user:*}:name',
   'cart:{*}',
 ];
-
-/** From the Redis Cluster specification, so that the engine does not check itself. */
-function slotOf(name) {
-  let crc = 0;
-  for (const byte of Buffer.from(/\{([^}]+)\}/.exec(name)?.[1] ?? name)) {
-    crc ^= byte << 8;
-    for (let bit = 0; bit < 8; bit++) crc = (crc & 0x8000 ? (crc << 1) ^ 0x1021 : crc << 1) & 0xffff;
-  }
-  return crc % 16_384;
-}
 
 const bare = (name) => name.replace(/[{}]/g, '');
 const toggle = (page) => page.locator('.redis-bar').getByRole('switch');

@@ -29,17 +29,13 @@ test('own keys take the reading at once, so that a link shows what its author sa
 test('a pattern and a file of ids get the prefixes', async () => {
   assert.equal(redisKeys(typed('tenant-<1..2>').do(REDIS))[0], 'user:tenant-1');
   assert.equal(redisKeys(typed('tenant:<1..2>').do(REDIS))[0], 'tenant:1');
-  const page = await typed()
-    .do(REDIS)
-    .paste(new File(['ann\n'], 'ids.txt'));
-  assert.deepEqual(redisKeys(page), ['user:ann', 'cart:ann']);
+  const page = await typed().paste(new File(['ann\n'], 'ids.txt'));
+  assert.deepEqual(redisKeys(page.do(REDIS)), ['user:ann', 'cart:ann']);
 });
 
 test('keys that are typed before and after a long paste keep their own reading', async () => {
-  const page = await typed('user:42')
-    .do(REDIS)
-    .paste(`${lines(60, (id) => `order-${id}`)}\na/b`);
-  page.type('ship:7');
+  const page = await typed('user:42').paste(`${lines(60, (id) => `order-${id}`)}\na/b`);
+  page.do(REDIS).type('ship:7');
   for (const opened of [page, new Page(page.report.link)])
     assert.deepEqual(
       ['user:42', 'order-1000', 'a/b', 'ship:7'].map((key) => namesOf(opened, key)),
@@ -80,7 +76,10 @@ test('keys stay as typed until they are replaced, or the user takes that back', 
     assert.ok(page.actions.tagTarget().mayHaveIds);
     assert.equal(redisKeys(choose(page, 'auto')).length, 5);
   }
-  assert.deepEqual(redisKeys(await asTyped().paste(new File(['ann\n'], 'ids.txt'))), ['user:ann', 'cart:ann']);
+  const replaced = await asTyped()
+    .do(edit('panel', 'mapping'))
+    .paste(new File(['ann\n'], 'ids.txt'));
+  assert.deepEqual(redisKeys(replaced.do(REDIS)), ['user:ann', 'cart:ann']);
   assert.ok(!choose(typed('a:b').do(REDIS), 'literal').actions.tagTarget().mayHaveIds);
 });
 

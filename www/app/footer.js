@@ -171,9 +171,10 @@ function tagStep(now) {
   const isHot = said.verdict.id === 'hot-tag';
   if (tagging.renamed === 0) return isHot || command.text !== '' ? null : tryTagsStep(tagging, now);
   const chosen = isHot && ['redis.part', 'redis.families'].find((field) => hasField(report.link, [field]));
+  const keys = tagging.ids?.keys ?? pairs;
   const text = {
     heading: words.text('page.whatIf'),
-    title: words.text('page.renames', { n: tagging.renamed, m: pairs }, pairs),
+    title: words.text('page.renames', { n: tagging.renamed, m: keys }, keys),
     // A finer part than the suggested one would split its groups, as a job number splits a queue.
     remark: words.text(chosen ? 'page.renames.hot' : 'page.renames.risk'),
   };

@@ -1,16 +1,15 @@
-// The section of Details for the slot chart: its zoom, and why each key family gets a tag or none.
+// The section of Details for the slot chart: its zoom, and the old and new pattern of each key family.
 
-import { familyId, familyNodes } from '../panels/tag-parts.js';
+import { familyId } from '../panels/tag-parts.js';
 import { Zoom } from '../panels/zoom.js';
 import { el, patch, setText } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
-/** @typedef {import('../pkg/copartition.js').FamilyRow} Family */
 
 export class RedisDetails {
   #zoom;
-  #lists = el('div');
+  #families = el('div');
   #unlisted = el('p');
 
   /** @param {import('../element/controller.js').Context} context @param {(id: string) => void} selectFamily */
@@ -20,27 +19,32 @@ export class RedisDetails {
       const opener = /** @type {Element} */ (target).closest('button');
       if (opener) selectFamily(opener.value);
     };
-    this.#lists.addEventListener('click', select, { signal });
-    this.element = el('div', { class: 'redis-details' }, this.#zoom.element, this.#lists, this.#unlisted);
+    this.#families.addEventListener('click', select, { signal });
+    this.element = el('div', { class: 'redis-details' }, this.#zoom.element, this.#families, this.#unlisted);
   }
 
   /** @param {Now} now */
   update({ report, words, table, chartsCommand }) {
     this.#zoom.update(report, words, true);
-    const { families = [], moreFamilies = 0 } = (!chartsCommand && report.redis.tagging) || {};
-    const said = table('redis-families');
-    const noteColumn = said?.columns.findIndex(({ id }) => id === 'note') ?? -1;
-    const item = (/** @type {Family} */ family) => {
-      const attributes = { type: 'button', class: 'link under', value: familyId(family) };
-      const note = nodes(said?.rows[families.indexOf(family)]?.cells[noteColumn] ?? []);
-      return el('li', {}, el('button', attributes, ...familyNodes(family, words)), el('p', {}, ...note));
-    };
-    const list = (/** @type {string} */ title, /** @type {boolean} */ isAlone) => {
-      const items = families.filter(({ state }) => (state === 'alone') === isAlone).map(item);
-      return items.length > 0 ? [el('h3', {}, words.text(title)), el('ul', {}, ...items)] : [];
-    };
-    patch(this.#lists, [...list('page.families', false), ...list('page.families.alone', true)]);
-    this.#unlisted.hidden = moreFamilies === 0;
-    setText(this.#unlisted, words.text('page.families.unlisted', { n: moreFamilies }, moreFamilies));
+    const { families = [], patterns = [], morePatterns = 0 } = (!chartsCommand && report.redis.tagging) || {};
+    const said = patterns.length > 0 ? table('redis-families') : null;
+    const cell = (
+      /** @type {'td' | 'th'} */ tag,
+      /** @type {number} */ column,
+      /** @type {(Node | string)[]} */ content,
+    ) => el(tag, { class: `col-${said?.columns[column].id}` }, ...content);
+    const rows = (said?.rows ?? []).map(({ cells }, index) => {
+      const [old, ...others] = cells.map((text) => nodes(text));
+      const family = families[patterns[index].row ?? -1];
+      const name = family
+        ? [el('button', { type: 'button', class: 'link under', value: familyId(family) }, ...old)]
+        : old;
+      return el('tr', {}, ...[name, ...others].map((content, column) => cell('td', column, content)));
+    });
+    const heads = (said?.columns ?? []).map(({ head }, column) => cell('th', column, [head]));
+    const parts = [el('caption', {}, words.text('page.families')), el('thead', {}, el('tr', {}, ...heads))];
+    patch(this.#families, said ? [el('table', {}, ...parts, el('tbody', {}, ...rows))] : []);
+    this.#unlisted.hidden = morePatterns === 0;
+    setText(this.#unlisted, words.text('page.families.unlisted', { n: morePatterns }, morePatterns));
   }
 }

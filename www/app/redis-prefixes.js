@@ -94,11 +94,11 @@ export class RedisPrefixes {
 export function prefixStep({ report, words }) {
   const prefixes = prefixesOf(report);
   if (!prefixes || !isAboutKeys(report)) return null;
-  // Beside keys that are no ids, the masters' shares then differ from those of the list.
+  // Beside keys that are no ids, that decides the masters' shares.
   const isMixed = report.redis.rows.some(({ keys }) => keys.length === 1);
   const text = {
     heading: words.text('page.prefixes.heading'),
-    title: words.text(isMixed ? 'page.prefixes.twice' : 'page.prefixes.title'),
+    title: words.text(isMixed ? 'page.prefixes.divided' : 'page.prefixes.title'),
     remark: prefixes.some(({ isAssumed }) => isAssumed) ? words.text('page.prefixes.edit') : '',
     isBrief: true,
   };

@@ -326,7 +326,13 @@ export class KeyList {
     const weight = words.number(Math.floor(heaviest)).length + (hasFractions ? '.000'.length : 0);
     const highest = showsSlots(report) ? 16_383 : Math.max(settings.a.partitions, settings.b.partitions) - 1;
     const place = `${Math.max(String(highest).length * PLACE_DIGIT, 26)}px`;
-    for (const [name, value] of Object.entries({ '--weight': `${weight * WEIGHT_DIGIT}px`, '--place': place }))
+    // Long numbers need more room beside the sign between them.
+    const sizes = {
+      '--weight': `${weight * WEIGHT_DIGIT}px`,
+      '--place': place,
+      '--sign': highest > 9999 ? '20px' : '14px',
+    };
+    for (const [name, value] of Object.entries(sizes))
       if (this.#view.style.getPropertyValue(name) !== value) this.#view.style.setProperty(name, value);
   }
 

@@ -18,7 +18,10 @@ export function showPosition(element, position, hasEffect) {
 
 /** What the position alone does not say. @param {import('../pkg/copartition.js').TagTarget} target @param {import('../element/now.js').Now} now */
 function lineOf({ isCommand, ofList: { position }, typedTags: n }, { report, words, state }) {
-  if (isCommand) return state.scenario.untaggedCommand ? words.text('page.tags.migrate') : '';
+  if (isCommand) {
+    const id = report.keys.distinct > 0 && !report.settings.exampleKeys ? 'page.tags.onlyCommand' : 'page.tags.migrate';
+    return state.scenario.untaggedCommand ? words.text(id) : '';
+  }
   if (position === 'half') return words.text('page.tags.some', { n, m: report.redis.pairs }, n);
   return position === 'off' && report.redis.tagging?.renamed ? words.text('page.tags.stripped') : '';
 }

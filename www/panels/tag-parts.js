@@ -13,8 +13,8 @@ import { Chips, KeyParts } from './key-parts.js';
 export const familyId = ({ template }) => template.replace(/[{}]/g, '');
 
 /** A family with the others that are linked to it, and their number of keys. @param {Family} family @param {Now['words']} words */
-export const familyNodes = (family, words) => [
-  el('bdi', { class: 'key' }, [familyId(family), ...family.others].join(' + ')),
+const familyNodes = (family, words) => [
+  el('bdi', { class: 'key' }, [family.template, ...family.others].join(' + ')),
   ' ',
   el('small', {}, words.label(family.keys === 1 ? 'keysOne' : 'keysMany', { n: family.keys })),
 ];

@@ -1,8 +1,10 @@
 // What input does to a scenario. The hint before Enter and the change after it both come from `decide`.
 
+import { hasField } from '../base/fields.js';
 import { hasColumns } from '../base/table.js';
 import { choosesOtherTopic } from './own.js';
-import { keepsReading } from './reading.js';
+import { appliesOtherPrefixes, keepsReading } from './reading.js';
+import { linkOf } from './scenario.js';
 
 /**
  * @typedef {object} Input A typed line, a paste or a file, once it is classified.
@@ -78,7 +80,9 @@ function effectOfList(situation, { asked, isFile, isScan, isLong, format }) {
   if (asked) return asked;
   if (isExample(situation)) return 'replace-example';
   const isList = settings.columns.length <= 1 && !settings.workload && !(data.recording && data.rows?.length === 0);
-  const isOtherJob = isScan ? hasKeys(situation) && !hasRedisKeys(situation) : isLong && hasColumns(situation.report);
+  const hasOtherKeys =
+    hasKeys(situation) && (!hasRedisKeys(situation) || hasField(situation.report.link, ['patterns']));
+  const isOtherJob = isScan ? hasOtherKeys : isLong && hasColumns(situation.report);
   return isList && !isFile && !isOtherJob ? 'add' : 'replace';
 }
 
@@ -124,13 +128,15 @@ function topicsOf({ scenario, report }, { kind, isScan }) {
 }
 
 /** @param {Situation} situation @param {Input} input @param {Decision['effect']} effect @returns {Decision['reading']} */
-function readingOf(situation, { kind, line = '', isAsTyped, counted }, effect) {
+function readingOf(situation, { kind, line = '', isAsTyped, isFile, isLong, isScan, counted }, effect) {
   const { scenario, report, can, listsCommand } = situation;
   if (!can.keyList || counted) return null;
   // Patterns give a plain word the same keys, so an author's link keeps its reading.
   if (can.authorKeys && !report.settings.literalKeys && /^[\p{L}\p{N}]+$/u.test(line)) return null;
   const startsList = effect !== 'add' || !hasKeys(situation);
   if (kind === 'recording' || (startsList ? isAsTyped : listsCommand)) return 'literal';
+  const isRealKeys = report.settings.panel === 'redis' && (isFile || isLong) && (startsList || !isScan);
+  if (isRealKeys && !appliesOtherPrefixes(linkOf(scenario))) return 'literal';
   return keepsReading(scenario, effect === 'replace') ? null : 'auto';
 }
 

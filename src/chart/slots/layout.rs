@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     chart::{geometry::clamp, is_narrow, scene::Font},
+    judge::keys::NEVER_HOT,
     report::{Report, panel::redis::is_about_load, redis::Block},
 };
 
@@ -58,12 +59,19 @@ pub(super) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    /// In a list with ids, blocks have a row for each of their keys if all fit, and otherwise one row.
+    /// Blocks have a row for each of their keys. If those do not fit and all are ids, each has one row, without its slots.
     pub fn new(report: &Report, blocks: &'a [Block], pin: Option<u32>, size: [f64; 2]) -> Self {
         let by_key = Self::with(report, blocks, pin, size, false);
         let is_whole = !by_key.omits_keys(report) && by_key.shown.iter().all(|shown| shown.hidden() == 0);
-        let has_ids = !report.settings.literal_keys || report.redis.ids().is_some();
-        if is_whole || !has_ids { by_key } else { Self::with(report, blocks, pin, size, true) }
+        let redis = &report.redis;
+        // A phone hides the key list, which has the slots of a few typed ids.
+        let needs_slots = is_narrow(size[0]) && redis.input_keys <= NEVER_HOT;
+        let has_only_ids = redis.ids().is_some_and(|ids| ids.count == redis.input_keys && !needs_slots);
+        if is_whole || report.settings.literal_keys && !has_only_ids {
+            by_key
+        } else {
+            Self::with(report, blocks, pin, size, true)
+        }
     }
 
     fn with(

@@ -12,7 +12,7 @@ use crate::{
         KeyRow, Pick, Placements, Report,
         evidence::{Weighted, partitions_of_keys},
         panel::change::before_and_after_scenario,
-        redis::{Naming, list::slots},
+        redis::list::slots,
         weight,
     },
     scan::search::Needle,
@@ -120,11 +120,13 @@ impl Report {
             } else {
                 Rc::clone(&found.ids)
             };
-            let (owners, redis) = (shown.known_owners(), Naming::new(placements.scenario, &shown.redis));
+            let (owners, redis) = (shown.known_owners(), &shown.redis.table);
             let listed_key = |id: &u32| {
                 let mut row = row(placements, &owners, *id);
                 let key = placements.get(*id);
-                if let Some(name) = key.and_then(|key| redis.new_name(key.key)) {
+                if let Some(name) =
+                    key.filter(|_| scenario.lists_literal_keys()).and_then(|key| redis.new_name(key.key))
+                {
                     row.key = Some(name);
                 }
                 ListedKey::new(row, key.map(|key| slots(&redis.of_listed([key.key, key.key_b]))).unwrap_or_default())
@@ -210,10 +212,10 @@ impl Report {
                     &[a, b].map(|at| Some(at - at % size..=(at - at % size).saturating_add(size - 1))),
                 )
             }
-            Some(Pick::Master { master }) => {
-                Naming::new(placements.scenario, &self.redis)
-                    .on_master(master, placements, |is_listed| ranked(rows, null_key_row, |row| is_listed[row]))
-            }
+            Some(Pick::Master { master }) => self
+                .redis
+                .table
+                .on_master(master, placements, |is_listed| ranked(rows, null_key_row, |row| is_listed[row])),
             _ => ALL.once((rows.cache(), query.first.clone()), budget, rows.len(), || {
                 let mut is_first = alloc::vec![false; rows.len()];
                 let mut ids = query.first.clone();

@@ -21,7 +21,7 @@ use crate::{
         fix::count::roll_out,
         share,
     },
-    scenario::{Join, Redis, Setting, Topic, TopicId, View, tagging::TagOptions},
+    scenario::{Join, Reading, Redis, Setting, Topic, TopicId, View, tagging::TagOptions},
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
@@ -236,7 +236,7 @@ pub(in crate::report) fn before_and_after_scenario(scenario: &Scenario, budget: 
     // If the topics are keyed differently, the rows have a key for each. Only the changed topic's key is wanted here.
     let has_two_keys = rows.has_key_per_topic();
     // The defaults of these two depend on the number of topics and on the open panel, which differ in the new scenario.
-    let has_literal_redis_keys = scenario.has_literal_keys();
+    let reading = if scenario.has_literal_keys() { Reading::Literal } else { Reading::Patterns };
     let keys_or_traffic = scenario.view.by();
     Ok(Scenario {
         data: Rc::clone(data),
@@ -247,8 +247,7 @@ pub(in crate::report) fn before_and_after_scenario(scenario: &Scenario, budget: 
         yours: scenario.yours.clone(),
         plan: scenario.plan.clone(),
         redis: Redis {
-            literal_keys: Some(has_literal_redis_keys),
-            reads_each_key: false,
+            reading: Some(reading),
             typed_lines: Vec::new(),
             tagging: TagOptions::default(),
             ..scenario.redis.clone()

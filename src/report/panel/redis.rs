@@ -323,7 +323,7 @@ fn balance(redis: &RedisReport) -> Balance {
         || tries_other_part && tag.is_some_and(|tag| 2 * tag.keys <= redis.literal_keys());
     match redis.balance() {
         _ if objection.is_some_and(|one| one.is_problem() && one.together.len() > 1) => Balance::HotTag,
-        _ if redis.is_never_hot() || is_plausible && redis.is_small() && !redis.is_weighted() => Balance::TooFewKeys,
+        _ if redis.is_never_hot() || is_plausible && redis.is_small() && !redis.is_weighted => Balance::TooFewKeys,
         _ if tries_other_part && tag_skew >= judge::HOT => Balance::HotTag,
         judge::Balance::Uneven if has_similar_tags(redis) => Balance::Uneven,
         // On top of an even share, the tag would overload any master.

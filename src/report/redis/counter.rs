@@ -1,15 +1,14 @@
 //! Counts keys and their weight by a name, such as their hash tag. It takes one key at a time, so that a job can pause.
 
-use alloc::{vec, vec::Vec};
-use core::{iter::successors, ops::Range};
+use alloc::vec::Vec;
 
-use crate::hash::murmur2;
+use hashbrown::HashTable;
+use twox_hash::XxHash32;
 
-/// A hash table with chaining. The number of keys is known beforehand, so it never rehashes.
 #[derive(Clone, Default)]
 pub(super) struct Counter {
-    /// The newest group of each bucket.
-    buckets: Vec<Option<u32>>,
+    /// The hash of each name, and the index of its group.
+    index: HashTable<(u32, u32)>,
     names: Vec<u8>,
     /// In the order of their first keys.
     pub groups: Vec<Group>,
@@ -17,28 +16,27 @@ pub(super) struct Counter {
 
 #[derive(Clone)]
 pub(super) struct Group {
-    name: Range<usize>,
-    /// The previous group of the same bucket.
-    next: Option<u32>,
+    name_end: u32,
     pub keys: u32,
     /// In thousandths.
     pub weight: u64,
 }
 
-impl Counter {
-    pub fn for_keys(count: usize) -> Self {
-        Self { buckets: vec![None; count.max(1)], ..Self::default() }
-    }
+/// The table uses both ends of 64 bits.
+fn widen(hash: u32) -> u64 {
+    u64::from(hash) << 32 | u64::from(hash)
+}
 
+impl Counter {
     /// Counts a key, and returns the index of its group.
     pub fn add(&mut self, name: &[u8], weight: u64) -> u32 {
-        let bucket = self.bucket(name);
-        let newest = self.buckets[bucket];
-        let index = self.find_in(bucket, name).unwrap_or_else(|| {
-            let start = self.names.len();
+        let hash = XxHash32::oneshot(0, name);
+        let index = self.find_hashed(hash, name).unwrap_or_else(|| {
+            let index = self.groups.len() as u32;
             self.names.extend_from_slice(name);
-            self.groups.push(Group { name: start..self.names.len(), next: newest, keys: 0, weight: 0 });
-            *self.buckets[bucket].insert(self.groups.len() as u32 - 1)
+            self.groups.push(Group { name_end: self.names.len() as u32, keys: 0, weight: 0 });
+            self.index.insert_unique(widen(hash), (hash, index), |(hash, _)| widen(*hash));
+            index
         });
         let group = &mut self.groups[index as usize];
         group.keys += 1;
@@ -47,25 +45,16 @@ impl Counter {
     }
 
     pub fn find(&self, name: &[u8]) -> Option<u32> {
-        self.find_in(self.bucket(name), name)
+        self.find_hashed(XxHash32::oneshot(0, name), name)
     }
 
-    fn bucket(&self, name: &[u8]) -> usize {
-        murmur2(name) as usize % self.buckets.len()
-    }
-
-    fn find_in(&self, bucket: usize, name: &[u8]) -> Option<u32> {
-        successors(self.buckets[bucket], |index| self.groups[*index as usize].next)
-            .find(|index| self.name(*index) == name)
+    fn find_hashed(&self, hash: u32, name: &[u8]) -> Option<u32> {
+        self.index.find(widen(hash), |entry| entry.0 == hash && self.name(entry.1) == name).map(|entry| entry.1)
     }
 
     pub fn name(&self, index: u32) -> &[u8] {
-        &self.names[self.groups[index as usize].name.clone()]
-    }
-
-    /// The number of groups with several keys.
-    pub fn shared(&self) -> u32 {
-        self.groups.iter().filter(|group| group.keys > 1).count() as u32
+        let start = self.groups[..index as usize].last().map_or(0, |group| group.name_end);
+        &self.names[start as usize..self.groups[index as usize].name_end as usize]
     }
 
     /// The `count` heaviest groups among those with at least `min_keys`, heaviest first. The earlier one wins a tie.

@@ -60,12 +60,8 @@ pub(super) fn whole_parts(key: &[u8]) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// The ids in a key that has other text too.
-fn inner_ids(key: &[u8]) -> impl Iterator<Item = &[u8]> {
+pub(super) fn inner_ids(key: &[u8]) -> impl Iterator<Item = &[u8]> {
     parts::split(key).into_iter().filter_map(|part| key.get(part.id?)).filter(|id| id.len() < key.len())
-}
-
-pub(super) fn has_inner_id(key: &[u8]) -> bool {
-    inner_ids(key).next().is_some()
 }
 
 /// Whether the rules would tag an id inside the first key, and so group it with the second, if there were no other keys.

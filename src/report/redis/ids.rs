@@ -60,7 +60,7 @@ impl Ids {
         (!name[..id.end].iter().any(|byte| b"{}".contains(byte))).then_some(id)
     }
 
-    fn in_pattern(&self, name: &[u8]) -> Option<Range<usize>> {
+    pub fn in_pattern(&self, name: &[u8]) -> Option<Range<usize>> {
         self.settings.patterns.iter().find_map(|pattern| {
             let (prefix, suffix) = pattern.split_once(PLACEHOLDER)?;
             let id = name.strip_prefix(prefix.as_bytes())?.strip_suffix(suffix.as_bytes())?;
@@ -84,6 +84,8 @@ pub(super) struct Names {
     input_rows: Vec<u32>,
     /// The number of ids whose names are in several slots, without and with tags.
     pub split_ids: [u32; 2],
+    /// The number of input keys of which a name has a hash tag.
+    pub tagged_inputs: u32,
 }
 
 /// The passes over the input keys.
@@ -138,11 +140,12 @@ impl Progress {
         let (all, count) = (0..is_id.len(), is_id.iter().filter(|is_id| **is_id).count());
         let fits = count * settings.patterns.len() + (all.len() - count) <= MAX_TAGGED_KEYS;
         let names = (count > 0 && fits).then(|| Names {
-            ids: Arc::new(Ids { settings, listed: Counter::for_keys(count) }),
+            ids: Arc::new(Ids { settings, listed: Counter::default() }),
             all: Rc::new(Table::new([""])),
             others: Rc::new(Table::new([""])),
             input_rows: Vec::new(),
             split_ids: [0; 2],
+            tagged_inputs: 0,
         })?;
         let (unlisted, uncompared, unnamed) = (all.clone(), all.clone(), all);
         Some(Self { is_id, unlisted, uncompared, unnamed, repeated: BTreeMap::new(), names: Rc::new(names) })
@@ -168,11 +171,12 @@ impl Progress {
         })?;
         budget.scan(unnamed, COST_PER_ROW, |range| {
             for (row, key) in keys(range) {
-                let weight = rows.weight(row);
+                let (weight, first) = (rows.weight(row), names.all.len());
                 if is_id[row] {
-                    // A sum would give traffic to a list without weights.
-                    for name in ids.names(&key, false) {
-                        names.push(&name, row, repeated.get(&name).map_or(weight, |other| weight.max(*other)));
+                    let count = ids.settings.patterns.len() as u64;
+                    for (index, name) in (0..).zip(ids.names(&key, false)) {
+                        let part = Weight::from_thousandths((weight.thousandths() + index) / count);
+                        names.push(&name, row, part.plus(repeated.get(&name).copied().unwrap_or_default()));
                     }
                     for (count, is_tagged) in names.split_ids.iter_mut().zip([false, true]) {
                         let slots: Vec<_> = ids.names(&key, is_tagged).map(|name| slot(&name)).collect();
@@ -181,6 +185,8 @@ impl Progress {
                 } else if !repeated.contains_key(&*key) {
                     names.push(&key, row, weight);
                 }
+                let mut added = (first..names.all.len()).filter_map(|row| names.all.cell(row, 0));
+                names.tagged_inputs += u32::from(added.any(|name| hashed_range(name).start > 0));
             }
         })
     }

@@ -1,7 +1,4 @@
 //! The load on a Redis Cluster's slots and masters.
-//!
-//! Each *input key*, such as `BBCA`, gives one Redis key per key pattern, such as `market:BBCA` and `notif:BBCA`. Its *weight* is its
-//! traffic. `Owners` gives the master of each slot.
 
 use alloc::{string::String, vec, vec::Vec};
 use serde::Serialize;
@@ -11,6 +8,7 @@ use crate::{
     order::descending,
     redis::{SLOTS, Slot, cluster::Cluster},
     report::{self, kind::TagOption, share},
+    scenario::Weight,
 };
 
 /// A Redis master, with its slot ranges and its load.
@@ -30,8 +28,7 @@ pub struct MasterRow {
     pub keys: u32,
     /// Its share of the traffic of all Redis keys, 0 to 1; `None` if there is no traffic.
     pub share: Option<f64>,
-    /// Its traffic in the input's unit, such as requests or bytes. Each Redis key counts with the full traffic of the input key it is built
-    /// from.
+    /// Its traffic in the input's unit, such as requests or bytes. The Redis keys of one input key divide its traffic.
     pub weight: f64,
 }
 
@@ -80,8 +77,6 @@ pub struct TagRow {
     pub busiest_master: Option<f64>,
 }
 
-impl TagRow {}
-
 /// Number of busiest slots that are listed.
 const LISTED_SLOTS: usize = 5;
 
@@ -101,8 +96,9 @@ struct Totals {
 pub(super) struct Load {
     /// Indexed by slot; empty until the first key is added.
     by_slot: Vec<Totals>,
-    /// The weight of all Redis keys, in thousandths.
+    /// The weight of all Redis keys, in thousandths. Here and in `by_slot`, each has the whole weight of its row.
     pub total: u64,
+    pub keys_per_row: u32,
     /// The number of input keys whose Redis keys are all in one slot.
     pub input_keys_in_one_slot: u32,
 }
@@ -113,6 +109,7 @@ impl Load {
         if self.by_slot.is_empty() {
             self.by_slot = vec![Totals::default(); SLOTS.into()];
         }
+        self.keys_per_row = slots.len() as u32;
         self.input_keys_in_one_slot += u32::from(is_one_slot(slots));
         for &slot in slots {
             self.total = self.total.saturating_add(weight);
@@ -125,6 +122,10 @@ impl Load {
                 totals.weight = totals.weight.saturating_add(weight);
             }
         }
+    }
+
+    pub fn input_weight(&self) -> Weight {
+        Weight::from_thousandths(self.total / u64::from(self.keys_per_row.max(1)))
     }
 
     pub fn slots_used(&self) -> u32 {
@@ -146,7 +147,7 @@ impl Load {
                 slots: master.ranges.iter().map(|range| u32::from(range.end() - range.start()) + 1).sum(),
                 keys: totals.keys,
                 share: share(totals.weight, self.total),
-                weight: report::weight(totals.weight),
+                weight: report::weight(totals.weight) / f64::from(self.keys_per_row.max(1)),
             })
             .collect()
     }

@@ -2,20 +2,23 @@
 //!
 //! 1. A key with `:`, `/` or a brace is a Redis key, unless it is a time. So is the empty key, which no tag can hold.
 //! 2. So is a key that another one groups with by a shared id, as `user_7_cart` does with `user_7_profile`. Only those two are
-//!    compared, so a further key never changes the result.
+//!    compared. But a short number with up to three values among 20 keys is no id: it is a region, as in `acct-eu-west-1-acme`.
 //! 3. A pattern is read as its first key is.
 //! 4. A long list has one reading: that of most of its keys. Keys that the user typed beside it keep their own.
 
 use alloc::{borrow::Cow, boxed::Box, collections::BTreeSet, rc::Rc, vec, vec::Vec};
 use core::ops::Range;
 
-use super::families::{COST_PER_KEY, Plan, Profile, are_grouped_by_id, has_inner_id, is_time, key_at};
+use super::families::{COST_PER_KEY, Plan, Profile, are_grouped_by_id, inner_ids, is_time, key_at};
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::keys::SMALL_LIST,
     order::tree_of,
     scenario::{Scenario, Table, rows},
 };
+
+const MAX_REGIONS: usize = 3;
+const MIN_KEYS_OF_REGIONS: usize = 20;
 
 /// Whether a key is an id unless another key groups with it.
 pub(crate) fn looks_like_id(key: &[u8]) -> bool {
@@ -32,8 +35,14 @@ pub(super) fn ids(scenario: &Scenario, budget: &Budget) -> Resumable<Vec<bool>> 
     };
     let mut is_id = vec![is_long_list_of_ids; rows.len()];
     let firsts: Vec<_> = sources.alone.iter().filter_map(|range| Some((range, key_at(rows, range.start)?))).collect();
+    let numbers: Vec<_> =
+        firsts.iter().filter_map(|(_, key)| inner_ids(key).last().filter(|id| id.len() <= 2)).collect();
+    let values: BTreeSet<_> = tree_of(numbers.iter().copied());
+    let has_regions = numbers.len() >= MIN_KEYS_OF_REGIONS && (2..=MAX_REGIONS).contains(&values.len());
     for (range, key) in &firsts {
-        let is_grouped = || firsts.iter().any(|(_, other)| other != key && are_grouped_by_id(key, other));
+        let has_region = has_regions && inner_ids(key).all(|id| values.contains(id));
+        let is_grouped =
+            || !has_region && firsts.iter().any(|(_, other)| other != key && are_grouped_by_id(key, other));
         is_id[(*range).clone()].fill(looks_like_id(key) && (is_time(key) || !is_grouped()));
     }
     Ok(is_id)
@@ -110,7 +119,8 @@ fn has_mostly_ids(list: &Table, budget: &Budget) -> Resumable<bool> {
     if !is_true_of_most(&POSSIBLE, list, budget, &|| looks_like_id)? {
         return Ok(false);
     }
-    if is_true_of_most(&CERTAIN, list, budget, &|| |key: &[u8]| looks_like_id(key) && !has_inner_id(key))? {
+    if is_true_of_most(&CERTAIN, list, budget, &|| |key: &[u8]| looks_like_id(key) && inner_ids(key).next().is_none())?
+    {
         return Ok(true);
     }
     let profile = Profile::of(list, budget)?;

@@ -1,26 +1,19 @@
 //! The cached job that hashes every input key to its Redis slots, under each hash tag strategy.
 //!
-//! Each *input key*, such as `BBCA`, gives one Redis key per key pattern, such as `market:BBCA` and `notif:BBCA`. These are *related*
-//! keys. *Literal* keys are complete Redis keys: their only pattern is the bare placeholder, so they have no related keys. A *row* is an
-//! input key with its traffic, or *weight*, in thousandths.
-//!
-//! The input keys are the record keys of two Kafka topics, A and B, and usually the same in both. Where they differ, the second pattern
-//! takes topic B's key, and all others take topic A's.
-//!
 //! The strategies are the variants of [`TagOption`]. For the input key `user:1`, `NoTag` adds no hash tag, `WholeKey` uses `{user:1}`,
 //! `KeyPart` uses its first segment, `{user}`, and `Constant` uses one tag for all keys.
 
 use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
 use core::ops::Range;
 
-use super::{HotTag, Owners, Placements, TOPIC_B_PATTERN, TagRow, load::Load, tags::Tags};
+use super::{HotTag, Owners, Placements, TagRow, load::Load, table::TOPIC_B_PATTERN, tags::Tags};
 use crate::{
     bulk,
     cache::{Budget, Job, Resumable},
     hash::crc16,
     key,
-    redis::{Slot, cluster::Cluster, hashed_range, slot},
-    report::{kind::TagOption, label, placed::key_column_b, share},
+    redis::{Slot, cluster::Cluster, hashed_range},
+    report::{kind::TagOption, label, share},
     scenario::{Redis, Table},
 };
 
@@ -45,7 +38,7 @@ pub(super) struct SlotsByStrategy {
     /// The first segment of the first key that has several.
     example_segment: String,
     /// The hash tags that literal keys already have.
-    literal_tags: Tags,
+    pub literal_tags: Tags,
     /// The lengths of the input keys, in order of first occurrence. The report lists the [`SlotXor`] for the most common ones.
     pub key_lengths: Vec<LengthCount>,
 }
@@ -81,76 +74,59 @@ impl SlotsByStrategy {
     /// Hashes all `rows`. The result is cached for these key patterns, and the job pauses when the budget runs out.
     pub fn of(redis: &Redis, rows: &Table, budget: &Budget) -> Resumable<Rc<Self>> {
         static SLOTS: Job<Vec<String>, SlotsByStrategy> = Job::with_cache_size(1);
-        let start = || Ok(if redis.patterns().count() == 1 { Self::literal(rows) } else { Self::default() });
+        let start = || Ok(if redis.patterns().count() == 1 { Self::literal() } else { Self::default() });
         let patterns = redis.patterns().map(String::from).collect();
         SLOTS.run((rows.cache(), patterns), budget, start, |slots| {
             let cost_per_row = redis.patterns().count() + 1;
             let mut remaining = slots.rows_done..rows.len();
             budget.scan(&mut remaining, cost_per_row, |range| slots.add_rows(redis, rows, range))?;
-            slots.finish();
+            slots.literal_tags.finish();
             Ok(())
         })
     }
 
     fn add_rows(&mut self, redis: &Redis, rows: &Table, Range { start, end }: Range<usize>) {
         self.rows_done = end;
-        if self.is_literal {
-            return self.add_literal_keys(rows, start..end);
-        }
         for first in (start..end).step_by(BATCH_ROWS) {
             let batch: Vec<_> = (first..end).take(BATCH_ROWS).filter_map(|row| InputRow::new(rows, row)).collect();
-            self.add_batch(redis, &batch);
+            if self.is_literal {
+                for input in batch {
+                    self.add_literal(rows, input.row as usize, &input.a);
+                }
+            } else {
+                self.add_batch(redis, &batch);
+            }
         }
     }
 
-    /// Literal keys are hashed as they are, and have no other strategy.
-    fn add_literal_keys(&mut self, rows: &Table, range: Range<usize>) {
-        for row in range {
-            let key = rows.cell(row, 0).or_else(|| rows.cell(row, key_column_b(rows)));
-            let Some(key) = key.map(key::text) else { continue };
-            self.add_literal(rows, row, &key);
-        }
-    }
-
-    /// Starts the slots of literal keys. Add each row, then call [`finish`](Self::finish).
-    pub fn literal(rows: &Table) -> Self {
-        Self { is_literal: true, literal_tags: Tags::for_keys(rows.len()), ..Self::default() }
+    /// Starts the slots of literal keys. Add each row, then finish `literal_tags`.
+    pub fn literal() -> Self {
+        Self { is_literal: true, ..Self::default() }
     }
 
     /// Adds a row under this name, and returns its slot.
     pub fn add_literal(&mut self, rows: &Table, row: usize, name: &[u8]) -> Slot {
-        let hashed = hashed_range(name);
-        if hashed.start > 0 { self.add_tagged(rows, row, &name[hashed]) } else { self.add_hashed(rows, row, name) }
-    }
-
-    /// Adds a row whose name has this hash tag, and returns its slot.
-    pub fn add_tagged(&mut self, rows: &Table, row: usize, tag: &[u8]) -> Slot {
-        self.literal_tags.add(tag, rows.weight(row).thousandths());
-        self.add_hashed(rows, row, tag)
-    }
-
-    fn add_hashed(&mut self, rows: &Table, row: usize, hashed: &[u8]) -> Slot {
-        let slot = Slot::of_checksum(crc16(hashed));
-        self.no_tag.load.add(&[slot], row as u32, rows.weight(row).thousandths());
+        let (hashed, weight) = (hashed_range(name), rows.weight(row).thousandths());
+        if hashed.start > 0 {
+            self.literal_tags.add(&name[hashed.clone()], 1, weight);
+        }
+        let slot = slot_of_hashed(&name[hashed]);
+        self.no_tag.load.add(&[slot], row as u32, weight);
         slot
-    }
-
-    pub fn finish(&mut self) {
-        self.literal_tags.finish();
     }
 
     /// Adds some rows to the load of every hash tag strategy.
     fn add_batch(&mut self, redis: &Redis, batch: &[InputRow]) {
-        let untagged_slots = self.no_tag.add(redis, batch, Tagging::NoTag);
+        let untagged_slots = self.no_tag.add(redis, batch, false);
         let mut slots = untagged_slots.to_vec();
-        for (input, related_slots) in batch.iter().zip(slots.chunks_exact_mut(self.no_tag.pattern_count)) {
+        for (input, related_slots) in batch.iter().zip(slots.chunks_exact_mut(redis.patterns().count())) {
             // All related keys get the same tag, from topic A's key. If Redis would ignore it, they keep their untagged slots.
             if let Some(tag_slot) = slot_of_first_segment(&input.a) {
                 related_slots.fill(tag_slot);
             }
             self.key_part.add(related_slots, input.row, input.weight);
         }
-        self.whole_key.add(redis, batch, Tagging::WholeKey);
+        self.whole_key.add(redis, batch, true);
         for input in batch {
             self.offer_example_segment(&input.a);
             self.count_length(input.a.len() as u32);
@@ -173,11 +149,8 @@ impl SlotsByStrategy {
         }
     }
 
-    pub fn table(&self, tagging: Tagging) -> &SlotTable {
-        match tagging {
-            Tagging::NoTag => &self.no_tag,
-            Tagging::WholeKey => &self.whole_key,
-        }
+    pub fn table(&self, is_tagged: bool) -> &SlotTable {
+        if is_tagged { &self.whole_key } else { &self.no_tag }
     }
 
     /// The heaviest hash tags of literal keys.
@@ -208,67 +181,32 @@ impl SlotsByStrategy {
 
     /// The effect of one hash tag for all keys. It puts all related keys, and all traffic, in one slot.
     fn constant_tag_row(&self, input_keys: u32, total_weight: u64, owners: &Owners) -> TagRow {
-        let has_keys = self.no_tag.load.slots_used() > 0;
-        let slot_weight = total_weight;
-        let has_master = owners.of(slot_of_tag(CONSTANT_TAG.as_bytes())).is_some();
-        let master_weight = if has_master { slot_weight } else { 0 };
-        let input_keys_in_one_slot = input_keys;
+        let has_master = owners.of(slot_of_hashed(CONSTANT_TAG.as_bytes())).is_some();
         TagRow {
             id: TagOption::Constant,
             example: CONSTANT_TAG.into(),
-            together: input_keys_in_one_slot,
-            slots: u32::from(has_keys),
-            // `share` gives `None` if there is no traffic.
-            busiest_slot: share(slot_weight, total_weight),
-            busiest_master: share(master_weight, total_weight),
+            together: input_keys,
+            slots: u32::from(self.no_tag.load.slots_used() > 0),
+            busiest_slot: share(total_weight, total_weight),
+            busiest_master: share(if has_master { total_weight } else { 0 }, total_weight),
         }
     }
 }
 
-/// The two strategies that the user can select: whether the input key is wrapped in a hash tag when it is put into a pattern.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Tagging {
-    /// `market:BBCA`
-    NoTag,
-    /// `market:{BBCA}`
-    WholeKey,
-}
-
-impl Tagging {
-    /// The user's setting, [`Redis::tags`].
-    pub const fn current(redis: &Redis) -> Self {
-        if redis.tags { Self::WholeKey } else { Self::NoTag }
-    }
-
-    pub const fn toggled(self) -> Self {
-        match self {
-            Self::NoTag => Self::WholeKey,
-            Self::WholeKey => Self::NoTag,
-        }
-    }
-}
-
-/// The slots of every Redis key under one [`Tagging`].
+/// The slots of every Redis key with or without hash tags.
+#[derive(Default)]
 pub(super) struct SlotTable {
     pub load: Load,
-    /// `pattern_count` consecutive slots for each input key; empty for literal keys, which have no related ones.
+    /// One slot per pattern for each input key; empty for literal keys, which have no related ones.
     slots: Vec<Slot>,
-    pattern_count: usize,
     /// Whether any Redis key has a hash tag, added or its own.
     pub has_hash_tag: bool,
     pub xor: SlotXor,
 }
 
-impl Default for SlotTable {
-    fn default() -> Self {
-        // `add` sets `pattern_count`. Until then it must not be 0, since it is a chunk size.
-        Self { load: Load::default(), slots: Vec::new(), pattern_count: 2, has_hash_tag: false, xor: SlotXor::Unknown }
-    }
-}
-
 impl SlotTable {
     /// Adds the Redis keys of some rows, and returns their slots.
-    fn add(&mut self, redis: &Redis, batch: &[InputRow], tagging: Tagging) -> &[Slot] {
+    fn add(&mut self, redis: &Redis, batch: &[InputRow], is_tagged: bool) -> &[Slot] {
         // All Redis keys of the batch go into one buffer, so that they are hashed in bulk.
         let mut buffer = Vec::new();
         let mut key_ranges = Vec::new();
@@ -276,15 +214,14 @@ impl SlotTable {
             for (index, pattern) in redis.patterns().enumerate() {
                 let key = if index == TOPIC_B_PATTERN { &input.b } else { &input.a };
                 let start = buffer.len();
-                Redis::fill_into(&mut buffer, pattern, key, tagging == Tagging::WholeKey);
+                Redis::fill_into(&mut buffer, pattern, key, is_tagged);
                 key_ranges.push(start..buffer.len());
             }
         }
         let first_new = self.slots.len();
         let found_hash_tag = bulk::slots_of(&buffer, key_ranges.into_iter(), |slot| self.slots.push(slot));
         self.has_hash_tag |= found_hash_tag;
-        self.pattern_count = redis.patterns().count();
-        for (input, slots) in batch.iter().zip(self.slots[first_new..].chunks_exact(self.pattern_count)) {
+        for (input, slots) in batch.iter().zip(self.slots[first_new..].chunks_exact(redis.patterns().count())) {
             self.load.add(slots, input.row, input.weight);
             if let [a, b] = slots {
                 self.xor = self.xor.updated(a.get() ^ b.get());
@@ -295,16 +232,17 @@ impl SlotTable {
 
     /// For each input key in a range, the slots of its Redis keys.
     pub fn slots_in(&self, range: Range<usize>) -> impl Iterator<Item = &[Slot]> {
-        self.slots.chunks_exact(self.pattern_count).skip(range.start).take(range.len())
+        self.slots.chunks_exact(self.load.keys_per_row.max(1) as usize).skip(range.start).take(range.len())
     }
 }
 
 /// With two patterns: whether the XOR of the two related keys' slots is the same for every input key so far.
 ///
 /// CRC16 is linear, so this is usual for input keys of one length. A constant other than 0 shows that related keys never share a slot.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, Default, PartialEq)]
 pub(super) enum SlotXor {
     /// There are no input keys yet, or not exactly two patterns.
+    #[default]
     Unknown,
     Constant(u16),
     Varies,
@@ -330,13 +268,12 @@ fn first_segment(key: &[u8]) -> &[u8] {
 }
 
 /// The slot of a hash tag that is the key's first segment; `None` if that tag is empty, since Redis then ignores it.
-///
-/// It is empty for an empty key, and for a key that starts with `}`, which ends a tag.
 fn slot_of_first_segment(key: &[u8]) -> Option<Slot> {
-    let is_empty_tag = key.is_empty() || key.starts_with(b"}");
-    (!is_empty_tag).then(|| slot_of_tag(first_segment(key)))
+    // A `}` ends the tag.
+    first_segment(key).split(|byte| *byte == b'}').next().filter(|tag| !tag.is_empty()).map(slot_of_hashed)
 }
 
-fn slot_of_tag(tag: &[u8]) -> Slot {
-    slot(&[b"{", tag, b"}"].concat())
+/// The slot of a hash tag without its braces, or of a key that has none.
+pub(super) fn slot_of_hashed(hashed: &[u8]) -> Slot {
+    Slot::of_checksum(crc16::sliced(hashed))
 }

@@ -2,9 +2,6 @@
 
 use serde::Serialize;
 
-use super::TaggingReport;
-use crate::report::Report;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
@@ -26,35 +23,34 @@ pub(crate) struct TagSwitch {
     pub next: Option<&'static str>,
 }
 
-impl Report {
+impl crate::report::Report {
     pub(crate) fn tag_switch(&self) -> TagSwitch {
-        let (field, (position, next)) = match self.redis.tagging.as_deref() {
-            Some(tagging) => ("redis.tags", tagging.switch(self.redis.command.mended.is_some())),
-            None if self.settings.literal_keys => ("redis.tags", (SwitchPosition::Off, None)),
-            None if self.settings.tags => ("tags", (SwitchPosition::On, Some("off"))),
-            None => ("tags", (SwitchPosition::Off, Some("on"))),
+        let redis = &self.redis;
+        let Some(tagging) = redis.tagging.as_deref() else {
+            let (position, next) =
+                if self.settings.tags { (SwitchPosition::On, "off") } else { (SwitchPosition::Off, "on") };
+            let has_patterns = !self.settings.literal_keys;
+            let field = if has_patterns { "tags" } else { "redis.tags" };
+            return TagSwitch { field, position, next: has_patterns.then_some(next) };
         };
-        TagSwitch { field, position, next }
-    }
-}
-
-impl TaggingReport {
-    fn switch(&self, has_command_fix: bool) -> (SwitchPosition, Option<&'static str>) {
-        // Unlike `off`, no value never strips braces. But beside a chosen part, it means `on`.
-        let as_typed = if self.is_picked { "off" } else { "" };
-        let has_typed_tags = self.typed_tags > 0;
-        let (position, next) = match () {
-            () if self.rename.removes_tags() && self.renamed + self.collisions > 0 => {
-                (SwitchPosition::Off, if self.is_picked { "on" } else { "" })
-            }
-            () if self.renamed > 0 => (SwitchPosition::On, as_typed),
-            () if self.is_on && has_typed_tags => (SwitchPosition::On, "off"),
-            () if self.is_on => (SwitchPosition::Off, as_typed),
-            () if has_typed_tags && self.can_rename && self.without_typed_tag > 0 => (SwitchPosition::Half, "on"),
-            () if has_typed_tags => return (SwitchPosition::On, None),
-            () => (SwitchPosition::Off, "on"),
+        let is_renamed = tagging.renamed + tagging.collisions > 0;
+        let is_stripped = is_renamed && redis.table.rename.removes_tags();
+        let position = match tagging.typed_tags {
+            _ if is_stripped => SwitchPosition::Off,
+            _ if tagging.renamed > 0 => SwitchPosition::On,
+            0 => SwitchPosition::Off,
+            count if count < redis.input_keys && tagging.can_rename && !tagging.is_on => SwitchPosition::Half,
+            _ => SwitchPosition::On,
+        };
+        let next = match (tagging.is_on, tagging.is_picked) {
+            // Unlike `off`, no value never strips braces. But beside a chosen part, it means `on`.
+            (false, false) if is_stripped => Some(""),
+            (true, false) if tagging.renamed > 0 || position == SwitchPosition::Off => Some(""),
+            (true, _) => Some("off"),
+            (false, _) => (position != SwitchPosition::On).then_some("on"),
         };
         // A tag that is too broad to add unasked becomes the headline's question.
-        (position, (self.can_rename || has_command_fix || self.question().is_some()).then_some(next))
+        let has_effect = tagging.can_rename || redis.command.mended.is_some() || tagging.question().is_some();
+        TagSwitch { field: "redis.tags", position, next: next.filter(|_| has_effect) }
     }
 }

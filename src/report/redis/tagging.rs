@@ -8,7 +8,6 @@ use super::{
     Block, CommandReport, Owners, Placements, command,
     families::{Basis, Objection, Plan, Profile, key_at},
     ids::Names,
-    slots::SlotsByStrategy,
 };
 use crate::{
     cache::{Budget, Job, Resumable},
@@ -32,7 +31,7 @@ mod replay;
 
 use blocks::Blocks;
 use family_rows::Listing;
-pub use family_rows::{FamilyChoice, FamilyPart, FamilyRow};
+pub use family_rows::{FamilyChoice, FamilyPart, FamilyPattern, FamilyRow};
 use groups::{Groups, Renamed};
 use reader::ReaderKey;
 pub(crate) use rename::Rename;
@@ -74,16 +73,14 @@ pub struct TaggingReport {
     pub families: Vec<FamilyRow>,
     /// The number of further rows.
     pub more_families: u32,
+    /// Each family that the hash-tag switch renames, and up to 24 others, in the order of [`families`](Self::families).
+    pub patterns: Vec<FamilyPattern>,
+    /// The number of further families.
+    pub more_patterns: u32,
     /// The keys that are read as ids, if there are any. The other numbers here count the Redis keys that they give.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(optional))]
     pub(crate) ids: Option<IdReport>,
-    /// Whether each key has its own reading.
-    #[serde(skip)]
-    pub(crate) is_auto: bool,
-    /// The number of keys in groups.
-    #[serde(skip)]
-    pub(crate) grouped_keys: u32,
     #[serde(skip)]
     pub(crate) reader_key: Option<ReaderKey>,
     /// Whether `redis.tags` has a tag to add or remove.
@@ -95,11 +92,9 @@ pub struct TaggingReport {
     /// Whether the user has picked a part that may have few values, such as a region.
     #[serde(skip)]
     pub(crate) is_other_part: bool,
-    /// The number of keys that have a tag as they are typed, and of the others.
+    /// The number of input keys that have a tag as they are typed, or in a prefix.
     #[serde(skip)]
     pub(crate) typed_tags: u32,
-    #[serde(skip)]
-    pub(crate) without_typed_tag: u32,
     /// The number of split groups whose slots are all on one master.
     #[serde(skip)]
     pub(crate) split_on_one_master: u32,
@@ -115,8 +110,6 @@ pub struct TaggingReport {
     /// The entries of `redis.families` that match no key.
     #[serde(skip)]
     pub(crate) unmatched: Vec<String>,
-    #[serde(skip)]
-    pub(crate) rename: Rename,
     /// The recording under the new names, if there is one.
     #[serde(skip)]
     pub(crate) replay: Option<Replay>,
@@ -154,7 +147,7 @@ impl TaggingReport {
     /// Whether every group is the two keys of an id.
     #[cfg(feature = "say")]
     pub(crate) fn has_only_pairs(&self) -> bool {
-        self.ids.as_ref().is_some_and(|ids| self.groups == ids.count && self.grouped_keys == 2 * ids.count)
+        self.ids.as_ref().is_some_and(|ids| ids.are_only_pairs)
     }
 
     /// The number of groups that the chart and the text are about, and of those that are split.
@@ -192,24 +185,20 @@ pub(crate) struct IdReport {
     pub patterns: [String; 2],
     /// The number of distinct Redis keys in the whole list.
     pub keys: u32,
-    /// The number of patterns.
+    /// Whether every group is the two keys of an id.
     #[serde(skip)]
-    pub names_each: usize,
-    /// The slot of the only input key without a pattern.
-    #[serde(skip)]
-    pub only_slot: Option<u16>,
+    pub are_only_pairs: bool,
 }
 
 impl IdReport {
-    fn of(scenario: &Scenario, names: &Names) -> Option<Self> {
+    fn of(scenario: &Scenario, names: &Names, groups: &Groups) -> Option<Self> {
         let redis = scenario.redis_for_ids()?;
-        let only_key = key_at(&scenario.rows, 0).filter(|_| scenario.rows.len() == 1);
+        let count = names.ids.count();
         Some(Self {
-            count: names.ids.count(),
-            names_each: redis.patterns().count(),
+            count,
             patterns: [redis.pattern_a, redis.pattern_b],
             keys: names.all.len() as u32,
-            only_slot: only_key.map(|key| slot(&key).get()),
+            are_only_pairs: groups.shared == count && groups.shared_keys == 2 * count,
         })
     }
 }
@@ -272,8 +261,9 @@ pub(super) struct WhatIf {
     /// `None` if the user selects one part for all keys.
     listing: Option<Rc<Listing>>,
     groups: Rc<Groups>,
-    renamed: Rc<Renamed>,
-    today: Rc<Renamed>,
+    /// The keys under their new names, and as they are typed.
+    pub renamed: Rc<Renamed>,
+    pub today: Rc<Renamed>,
     replay: Option<Replay>,
     is_on: bool,
     is_small: bool,
@@ -285,34 +275,33 @@ pub(super) struct WhatIf {
 }
 
 /// Whether the Redis headline is about a command with none of these keys. The ids' tags would only make its answer a what-if.
-pub(super) fn has_unrelated_command(scenario: &Scenario, keys: &Table) -> bool {
-    let Some(text) = scenario.redis.command.as_ref().filter(|_| scenario.shows_slots()) else { return false };
+fn has_unrelated_command(scenario: &Scenario, keys: &Table) -> bool {
+    let Some(text) = &scenario.redis.command else { return false };
     let used = scenario.keys_of(text);
     let used: BTreeSet<_> = tree_of(used.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())));
     !used.is_empty() && !keys.rows().any(|(key, _)| key.is_some_and(|key| used.contains(key)))
 }
 
 impl WhatIf {
-    /// `None` unless the Redis panel is open on literal keys, or a closed one has ids, and they are within the limit.
+    /// `None` unless the keys are literal and within the limit. A panel without slots needs it only if a key may get another name.
     pub fn of(scenario: &Scenario, budget: &Budget) -> Resumable<Option<Self>> {
         static PLAN: Job<(Basis, Vec<String>), Arc<Plan>> = Job::with_cache_size(2);
-        // Other panels name the slot of an only key as it is typed.
-        let is_wanted = scenario.lists_literal_keys() || scenario.reads_each_key() && scenario.rows.len() > 1;
-        if !is_wanted || !scenario.can_tag() {
+        if !scenario.has_literal_keys() || !scenario.can_tag() {
             return Ok(None);
         }
-        let names = Names::of(scenario, budget)?;
-        if names.is_none() && !scenario.lists_literal_keys() {
+        let (names, options) = (Names::of(scenario, budget)?, &scenario.redis.tagging);
+        if names.is_none() && options.is_on.is_none() && options.part.is_none() && !scenario.lists_literal_keys() {
             return Ok(None);
         }
-        let (options, ids) = (&scenario.redis.tagging, names.as_ref().map(|names| &names.ids));
+        let ids = names.as_ref().map(|names| &names.ids);
         let (rows, guessed) =
             names.as_ref().map_or((&scenario.rows, &scenario.rows), |names| (&names.all, &names.others));
         let choices = if options.part.is_some() { &[] } else { &scenario.redis.tagging.family_choices[..] };
         let plan_on = |basis: Basis| {
             let compute = || {
                 let keys = basis.all_keys(guessed, budget)?;
-                Ok(Arc::new(Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?))
+                let plan = Plan::of(Profile::of(&keys, budget)?, &keys, basis.clone(), choices, budget)?;
+                Ok(Arc::new(plan.without_keys(&keys, guessed.len()..keys.len())))
             };
             PLAN.once((rows.cache(), (basis.clone(), choices.into())), budget, 0, compute)
                 .map(|plan| Arc::clone(&*plan))
@@ -322,14 +311,16 @@ impl WhatIf {
         let are_tagged = match options.part {
             _ if ids.is_some() => false,
             Some(part) => part == Part::Tag || plan.is_mostly_tagged(),
-            None => plan.is_mostly_tagged() && !plan.adds_tags(),
+            None => plan.is_mostly_tagged() && !plan.adds_new_tags(),
         };
         let is_on = options.is_on.unwrap_or(are_tagged) && !(ids.is_some() && has_unrelated_command(scenario, rows));
         let selector_for = |plan| options.part.map_or(Selector::Families(plan), Selector::Part).after(ids);
         let selector = selector_for(Arc::clone(&plan));
         let adds_tags = ids.is_some() || options.part.map_or(plan.adds_tags(), |part| part != Part::Tag);
         let rename = match (is_on, are_tagged) {
-            (true, _) if adds_tags => Rename::Tag(selector.clone()),
+            (true, _) if adds_tags && (options.is_on.is_some() || options.part.is_some()) => {
+                Rename::Tag(selector.clone())
+            }
             (false, true) => Rename::Untag,
             _ => Rename::Keep,
         };
@@ -392,16 +383,6 @@ impl WhatIf {
         Some(self.rename.apply(&key_at(&self.keys, row as usize)?).into())
     }
 
-    /// The slots of the keys under their new names.
-    pub fn slots(&self) -> &SlotsByStrategy {
-        &self.renamed.slots
-    }
-
-    /// The slots of the keys under the names that they have.
-    pub fn slots_today(&self) -> &SlotsByStrategy {
-        &self.today.slots
-    }
-
     pub fn report(&self, scenario: &Scenario, owners: &Owners, placements: &Placements) -> Resumable<TaggingReport> {
         let (rows, Self { plan, listing, groups, renamed, .. }) = (&*self.keys, self);
         let cluster = scenario.redis.cluster();
@@ -432,6 +413,7 @@ impl WhatIf {
             slot: renamed.spreads[index as usize].slot(),
             members: self.members(rows, &groups.members[&index]),
         };
+        let (patterns, more_patterns) = listing.as_ref().map(|one| one.patterns(&self.rename)).unwrap_or_default();
         let mut report = TaggingReport {
             is_on: self.is_on,
             part: part.id(),
@@ -448,6 +430,8 @@ impl WhatIf {
             split: renamed.split,
             rows: groups.listed.iter().copied().map(group).collect(),
             families: listing.as_ref().map(|listing| listing.report(rows, groups, owners, &group)).unwrap_or_default(),
+            patterns,
+            more_patterns,
             more_families: listing.as_ref().map_or(0, |listing| listing.more),
             can_rename: self.can_rename
                 && (self.rename == Rename::Keep || renamed.changed + self.rename.collisions() > 0),
@@ -455,19 +439,15 @@ impl WhatIf {
             is_other_part: part != preselected || plan.has_choice(),
             retagged: renamed.retagged,
             unmatched: plan.unmatched.clone(),
-            rename: self.rename.clone(),
             replay: self.replay.clone(),
             is_from_names: plan.basis == Basis::Names,
             linked_families: self.replay.is_some().then(|| plan.linked_families()),
             blocks,
             pinned_family,
             objection,
-            ids: self.names.as_ref().and_then(|names| IdReport::of(scenario, names)),
-            is_auto: scenario.reads_each_key(),
-            grouped_keys: groups.shared_keys,
+            ids: self.names.as_ref().and_then(|names| IdReport::of(scenario, names, groups)),
             reader_key,
-            typed_tags: groups.tagged,
-            without_typed_tag: groups.keys - groups.tagged,
+            typed_tags: self.names.as_ref().map_or(groups.tagged, |names| names.tagged_inputs),
             split_on_one_master,
             padded_keys: groups.padded,
             typed_command: None,

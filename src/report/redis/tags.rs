@@ -31,31 +31,25 @@ const LISTED_TAGS: usize = 5;
 /// Sums the keys by hash tag.
 #[derive(Default)]
 pub(super) struct Tags {
-    /// The number of keys that will be added.
-    capacity: usize,
-    /// Made for the first tag, since most keys have none.
-    counter: Option<Counter>,
+    counter: Counter,
     heaviest: Vec<u32>,
 }
 
 impl Tags {
-    pub(super) fn for_keys(capacity: usize) -> Self {
-        Self { capacity, ..Self::default() }
-    }
-
-    /// Counts a key with this tag, which has no braces. `weight` is in thousandths.
-    pub(super) fn add(&mut self, tag: &[u8], weight: u64) {
-        self.counter.get_or_insert_with(|| Counter::for_keys(self.capacity)).add(tag, weight);
+    /// Counts keys with this tag, which has no braces. `weight` is in thousandths.
+    pub(super) fn add(&mut self, tag: &[u8], keys: u32, weight: u64) {
+        let index = self.counter.add(tag, weight);
+        self.counter.groups[index as usize].keys += keys - 1;
     }
 
     /// Selects the heaviest tags, after the last key.
     pub(super) fn finish(&mut self) {
-        self.heaviest = self.counter.as_ref().map(|counter| counter.heaviest(LISTED_TAGS, 1)).unwrap_or_default();
+        self.heaviest = self.counter.heaviest(LISTED_TAGS, 1);
     }
 
     /// The heaviest tags. `total` is the weight of all keys, in thousandths.
     pub(super) fn rows(&self, owners: &Owners, total: u64) -> Vec<HotTag> {
-        let Some(counter) = &self.counter else { return Vec::new() };
+        let counter = &self.counter;
         let row = |&index: &u32| {
             let (tag, group) = (&[b"{", counter.name(index), b"}"].concat(), &counter.groups[index as usize]);
             let slot = slot(tag);

@@ -2,8 +2,9 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{Naming, Rename, families::key_at};
+use super::{Rename, families::key_at, ids::Names};
 use crate::{
+    cache::Budget,
     redis::typed,
     report::Report,
     scenario::{Redis, Scenario, link, table::search::Match},
@@ -15,15 +16,14 @@ impl Report {
         let is_headline = scenario.evaluates_command() && self.observations().is_none();
         let text = scenario.redis.command.as_ref().filter(|_| is_headline)?;
         // Under patterns, the list has ids instead of Redis keys.
-        let names = Naming::new(scenario, &self.redis).names;
+        let names = Budget::unlimited(|budget| Names::of(scenario, budget));
         let listed = names.as_ref().map_or(&scenario.rows, |names| &names.all);
         let is_listed = |key| scenario.has_literal_keys() && listed.search(key, 0).contains(&Match::Whole);
         let keys = scenario.keys_of(text);
         if keys.rows().filter_map(|(key, _)| key.filter(|key| !key.is_empty())).all(is_listed) {
             return None;
         }
-        let rename = self.redis.tagging.as_ref().map_or(&Rename::Keep, |tagging| &tagging.rename);
-        let command = rename.in_commands(text, scenario.redis.server);
+        let command = self.redis.table.rename.in_commands(text, scenario.redis.server);
         let (mut alone, _) = link::read("v1:origin=own&topics=1&rows=&panel=redis", None);
         alone.rows = scenario.keys_of(&command).into();
         alone.redis = Redis { command: Some(command), ..scenario.redis.clone() };

@@ -7,7 +7,7 @@ use super::state::{self, HashState, HashStep, KeyExcerpt};
 use crate::{
     hash::crc16,
     redis,
-    report::{Placements, RedisReport, label, redis::Naming},
+    report::{Placements, RedisReport, label},
     scenario::Scenario,
 };
 
@@ -46,9 +46,8 @@ pub struct SlotKey {
 }
 
 pub(super) fn report(scenario: &Scenario, placements: &Placements, key: &[u8], cluster: &RedisReport) -> SlotTrace {
-    let naming = Naming::new(scenario, cluster);
-    let names_of = |key: &[u8]| naming.of_listed([key; 2]);
-    let mut names = if scenario.yours.is_some() { naming.of_new(key) } else { names_of(key) }.into_iter();
+    let names_of = |key: &[u8]| cluster.table.of_listed([key; 2]);
+    let mut names = if scenario.yours.is_some() { cluster.table.of_new(key) } else { names_of(key) }.into_iter();
     let name = names.next().unwrap_or_else(|| key.into());
     let other = scenario.trace.compare.clone().or_else(|| {
         let heaviest: Vec<_> = placements.ranked().keys().take(2).flat_map(|other| names_of(other.key)).collect();

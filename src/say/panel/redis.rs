@@ -1,8 +1,5 @@
 //! Redis: whether keys share a slot, and what the server replies to a command.
-//!
-//! The panel has two modes. With *key patterns*, each input key becomes one Redis key per pattern, such as `market:BBCA` and `notif:BBCA`.
-//! These are called a *pair*, even with more than two patterns. With *literal keys*, each input key is hashed as it is. In both modes,
-//! commands that the user typed take precedence in the headline.
+//! Commands that the user typed take precedence in the headline.
 
 use alloc::{string::String, vec::Vec};
 
@@ -88,7 +85,7 @@ pub(in crate::say) const MEASURE_STEP: &str = "measure-keys";
 /// Whether the masters have about equally many keys, of which neither size nor traffic is known.
 fn has_even_key_counts(report: &Report) -> bool {
     answer(report) == RedisAnswer::LiteralKeys(Balance::Even)
-        && !report.redis.is_weighted()
+        && !report.redis.is_weighted
         && few_groups(report).is_none()
 }
 
@@ -196,7 +193,7 @@ fn has_bare_argument(row: &CommandRow) -> bool {
 
 /// The ids of the tables that the panel displays.
 fn shown_tables(voice: &Voice) -> &'static [&'static str] {
-    if voice.report.redis.ids().is_some() {
+    if voice.report.redis.ids().is_some_and(|ids| ids.count == voice.report.redis.input_keys) {
         &["redis", "masters", "redis-slots", "redis-hot-tags"]
     } else if voice.report.redis.what_if().is_some() {
         &["redis-renames", "masters", "redis-slots", "redis-hot-tags"]

@@ -14,7 +14,7 @@ use crate::{
     redis::{SLOTS, client::Client as Library, server::Server},
     scenario::{
         Consumers, Issue, Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, PLACEHOLDER,
-        Panel, Redis, Scenario, Theme,
+        Panel, Reading, Redis, Scenario, Theme,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         fields::MAX_FAMILY_CHOICES,
         fields::MAX_LINKED_FAMILIES,
@@ -35,7 +35,7 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
     let bytes = decode(value);
     let text = &*String::from_utf8_lossy(&bytes);
     // Where each key has its own reading, one switch tags all.
-    let field = if field == "tags" && scenario.reads_each_key() { "redis.tags" } else { field };
+    let field = if field == "tags" && scenario.reading() == Reading::Auto { "redis.tags" } else { field };
     let Scenario { join, change, plan, replay, consumers, redis, view, .. } = scenario;
     match field {
         "change" if text.is_empty() => change.count = None,
@@ -147,16 +147,12 @@ fn node(field: &str, text: &str, before: Option<u16>, issues: &mut Vec<Issue>) -
 
 /// Reads `redis.keys`.
 fn reading(field: &str, text: &str, scenario: &mut Scenario, issues: &mut Vec<Issue>) {
-    if text == AUTOMATIC {
-        (scenario.redis.literal_keys, scenario.redis.reads_each_key) = (Some(true), true);
-        if core::mem::take(&mut scenario.redis.tags) {
-            scenario.redis.tagging.is_on.get_or_insert(true);
-        }
-    } else if scenario.reads_each_key() && !["patterns", "literal"].contains(&text) {
-        choice(field, text, None, AUTOMATIC, issues);
-    } else {
-        scenario.redis.reads_each_key = false;
-        flag(field, text, ["patterns", "literal"], scenario.redis.literal_keys.get_or_insert_default(), issues);
+    let redis = &mut scenario.redis;
+    let (found, reading) = (Reading::from_id(text), redis.reading.get_or_insert(Reading::Patterns));
+    let found = found.map(|found| *reading = found);
+    choice(field, text, found, reading.id(), issues);
+    if *reading == Reading::Auto && core::mem::take(&mut redis.tags) {
+        redis.tagging.is_on.get_or_insert(true);
     }
 }
 

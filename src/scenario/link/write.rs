@@ -20,7 +20,7 @@ use crate::{
     partitioner::PartitionCount,
     percent::encode,
     scenario::{
-        Lang, Measure, Panel, Scenario, Setting, Theme, TopicId, layout, plan,
+        Lang, Measure, Panel, Reading, Scenario, Setting, Theme, TopicId, layout, plan,
         replay::{Replay, Rollout, Store, Story},
         tagging::Part,
         trace::TraceView,
@@ -148,15 +148,9 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
 /// Writes how `rows` keys are read as Redis keys, and how they are tagged.
 fn write_reading_and_tags(out: &mut Fields, scenario: &Scenario, rows: usize) {
     let redis = &scenario.redis;
-    let reading = match redis.literal_keys {
-        None => "",
-        Some(_) if scenario.reads_each_key() => "auto",
-        Some(true) => "literal",
-        Some(false) => "patterns",
-    };
-    out.text("redis.keys", reading, "");
+    out.text("redis.keys", redis.reading.map_or("", Reading::id), "");
     // In a short list, every key has its own reading.
-    let is_long = scenario.reads_each_key() && rows > SMALL_LIST as usize;
+    let is_long = scenario.reading() == Reading::Auto && rows > SMALL_LIST as usize;
     out.put("redis.typed", &encode(&redis.typed_lines, PLAIN), !is_long || redis.typed_lines.is_empty());
     out.text("redis.tags", redis.tagging.is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
     out.text("redis.part", &redis.tagging.part.map(Part::id).unwrap_or_default(), "");

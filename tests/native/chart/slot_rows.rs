@@ -233,7 +233,7 @@ fn a_few_typed_keys_get_their_result() {
         (
             &twins,
             "",
-            "The group of keys shares one slot.\nIn 2 keys, Redis hashes only BBCA, so they are in slot 12355. 2 other keys with BBCA are elsewhere.",
+            "2 keys lack the tag of their group.\nmarket:BBCA is in slot 9301, and the 2 keys with {BBCA} are in slot 12355.",
         ),
         (
             &["cache:user:alice", "cache:user:bob"],

@@ -3,7 +3,8 @@
 use copartition::{
     redis::slot,
     report::{Options, RedisRow, Report, attempt, report},
-    scenario::{Scenario, link},
+    say::{CsvForm, Voice, Words},
+    scenario::{Lang, Scenario, link},
 };
 use proptest::{prelude::*, sample::subsequence};
 use serde_json::Value;
@@ -294,5 +295,38 @@ proptest! {
             }
             before = plain.iter().map(names_of).collect();
         }
+    }
+}
+
+#[test]
+fn the_keys_of_an_id_divide_its_weight() {
+    for fields in ["", "redis.tags=on", "redis.more=log:<key>", "redis.keys=patterns"] {
+        let report = auto(&["leaderboard,50", "user:1:cart,43", "user:leaderboard,7"], fields);
+        let total: f64 = report.redis.masters.iter().map(|master| master.weight).sum();
+        assert!((total - 100.0).abs() < 1e-9, "{fields}: {total}");
+    }
+}
+
+#[test]
+fn a_short_number_with_few_values_among_many_keys_is_no_id() {
+    let name = |at: u8| String::from_utf8(vec![b'g' + at % 20, b'x', b'g' + at / 20]).unwrap();
+    let keys: Vec<_> = (0..25)
+        .map(|at| format!("acct-{}-{}", ["eu-west-1", "us-east-2", "ap-south-1"][at as usize % 3], name(at)))
+        .collect();
+    assert_json_eq!(serde_json::to_value(tagging(&auto(&keys, ""))).unwrap()["ids"]["count"], 25);
+}
+
+#[test]
+fn the_csv_has_each_redis_key_beside_its_slot() {
+    let scenario = scenario(&["user:42:cart", "user:42:a\\b", "al\\ice", "user:al\\ice"], "redis.tags=on");
+    let (report, words) = (report(&scenario, Vec::new()), Words::of(Lang::En).for_programs());
+    let voice = Voice::new(&report, &words);
+    let form = CsvForm { line_end: "\n", for_sheets: false };
+    let csv = voice.csv(&voice.table(voice.tables()[0]).unwrap(), false, &|row| scenario.rows.name(row), form);
+    let rows: Vec<Vec<_>> = str::from_utf8(&csv).unwrap().lines().map(|line| line.split(',').collect()).collect();
+    let names: Vec<_> = rows.iter().map(|row| row[1]).collect();
+    assert_eq!(names, ["user:{42}:cart", "user:{42}:a\\b", "user:{al\\ice}", "cart:{al\\ice}"]);
+    for row in rows {
+        assert_eq!((row[0], row[2]), (&*row[1].replace(['{', '}'], ""), &*slot(row[1].as_bytes()).get().to_string()));
     }
 }

@@ -85,7 +85,7 @@ fn a_transaction_links_its_own_clients_keys_and_an_mget_is_split() {
         )
     );
     let notes = Voice::new(&report, &Words::of(Lang::En)).table("redis-families").unwrap();
-    assert_eq!(notes.rows[0].cells[2].plain(), "2 groups among 4 keys, linked by MULTI.");
+    assert_eq!(notes.rows[0].cells[3].plain(), "2 groups among 4 keys, linked by MULTI.");
 }
 
 #[test]

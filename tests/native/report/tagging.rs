@@ -211,3 +211,31 @@ fn the_fix_of_a_command_keeps_its_tags_although_the_switch_was_off() {
         assert_eq!(fixes[0].edits.contains(&["redis.tags".into(), String::new()]), resets);
     }
 }
+
+#[test]
+fn a_suggested_tag_names_the_key_that_it_would_overwrite() {
+    let report = own("user:{1}:cart;user:1:cart;user:1:profile", "redis.tags=on");
+    assert_eq!(names(&report), ["user:{1}:cart", "user:1:cart", "user:{1}:profile"]);
+    assert!(text(&report).contains("user:1:cart would overwrite user:{1}:cart"), "{}", text(&report));
+}
+
+#[test]
+fn a_family_has_its_braces_in_both_patterns() {
+    let patterns = |keys, fields| -> Vec<_> {
+        tagging(&own(keys, fields)).patterns.iter().map(|one| format!("{} {} {}", one.old, one.new, one.keys)).collect()
+    };
+    assert_eq!(patterns("left{pair};right{pair}", ""), ["left{pair} left{pair} 1", "right{pair} right{pair} 1"]);
+    assert_eq!(patterns("a:{11};a:{12};b:{11}", "redis.tags=off"), ["a:{<id>} a:<id> 2", "b:{<id>} b:<id> 1"]);
+}
+
+#[test]
+fn a_key_has_one_name_in_every_panel() {
+    for fields in ["redis.tags=on", "redis.part=2&redis.tags=on", ""] {
+        let expected = names(&own(&shop(5), fields));
+        for panel in ["mapping", "load", "trace&trace.view=slot"] {
+            let report = own(&shop(5), &format!("{fields}&panel={panel}"));
+            assert_eq!(names(&report), expected);
+            assert!(report.trace.and_then(|trace| trace.slot).is_none_or(|slot| slot.traced.key == expected[0]));
+        }
+    }
+}

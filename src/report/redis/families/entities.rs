@@ -1,6 +1,6 @@
 //! The profile of a key list: its largest families, and the entities that their variables stand for.
 
-use alloc::{collections::BTreeMap, sync::Arc, vec, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeMap, sync::Arc, vec, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
 use super::{
@@ -13,8 +13,7 @@ use super::{
 use crate::{
     cache::{Budget, Job, Resumable},
     order::OrderBy,
-    report::redis::counter::Counter,
-    scenario::Table,
+    scenario::{Table, tagging::BareKey},
 };
 
 mod links;
@@ -24,9 +23,9 @@ use links::{Links, Stem};
 /// The keys of further, smaller families are left alone.
 const MAX_FAMILIES: usize = 1_000;
 
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub(crate) struct Profile {
-    shapes: Arc<Counter>,
+    shapes: Arc<Shapes>,
     /// For each shape, its index in `families` and the parts that are names.
     of_shape: Vec<Option<(u16, PartSet)>>,
     /// Largest first.
@@ -44,8 +43,10 @@ pub(super) struct Family {
     /// The smallest key.
     pub example: Vec<u8>,
     pub variables: Vec<Variable>,
-    /// Whether one of its keys is a tag, or the name of a tagged key without braces. A new tag could part or overwrite them.
+    /// Whether one of its keys is the tag of other keys. A new tag could part them.
     pub is_taken: bool,
+    /// Whether one of its keys is also listed with a tag.
+    pub has_twin: bool,
 }
 
 #[derive(Clone)]
@@ -74,18 +75,22 @@ pub(super) struct Entity {
 
 /// A key and its family.
 pub(super) struct Located<'a> {
-    pub split: Split<'a>,
+    pub bare: BareKey<'a>,
     pub family: usize,
-    names: PartSet,
+    holes: Cow<'a, [Range<u32>]>,
 }
 
-impl Located<'_> {
+impl<'a> Located<'a> {
+    fn in_row(shapes: &'a Shapes, families: &[Option<(u16, PartSet)>], row: usize, key: &'a [u8]) -> Option<Self> {
+        let (shape, ids) = shapes.of_row(row);
+        let (family, names) = families[shape as usize]?;
+        let holes = if names == 0 { ids.into() } else { Split::new(key).holes(names).collect() };
+        Some(Self { bare: BareKey::new(key), family: family.into(), holes })
+    }
+
     /// Where the family's variables are in the key without braces.
     pub fn holes(&self) -> impl Iterator<Item = Range<usize>> {
-        let parts = self.split.parts.iter().enumerate();
-        parts.filter_map(
-            |(position, part)| if self.names >> position & 1 == 1 { Some(part.range.clone()) } else { part.id.clone() },
-        )
+        self.holes.iter().map(|hole| hole.start as usize..hole.end as usize)
     }
 
     /// Converts a range of the family's template to one of the key without braces.
@@ -116,13 +121,12 @@ impl Profile {
         let names = Names::of(rows, &shapes, budget)?;
         let start = || {
             let (profile, stems) = Self::new(&shapes, &names.templates);
-            Ok((Arc::new(profile), 0..rows.len(), Links::new(stems, rows.len())))
+            Ok((Arc::new(profile), 0..rows.len(), Links::new(stems)))
         };
         let done = PROFILE.run((rows.cache(), ()), budget, start, |(profile, remaining, links)| {
             let profile = Arc::make_mut(profile);
-            budget.scan(remaining, COST_PER_KEY, |range| {
-                range.filter_map(|row| key_at(rows, row)).for_each(|key| profile.add(&key, &shapes, links));
-            })?;
+            budget
+                .scan(remaining, COST_PER_KEY, |range| range.for_each(|row| profile.add(rows, row, &shapes, links)))?;
             profile.entities =
                 links.finish(profile.families.iter_mut().flat_map(|family| &mut family.variables), budget)?;
             Ok(())
@@ -130,7 +134,7 @@ impl Profile {
         Ok(Arc::clone(&done.0))
     }
 
-    fn new(shapes: &Shapes, templates: &Templates) -> (Self, Vec<Stem>) {
+    fn new(shapes: &Arc<Shapes>, templates: &Templates) -> (Self, Vec<Stem>) {
         let counter = &templates.counter;
         let rank = |template: &u32| (Reverse(counter.groups[*template as usize].weight), counter.name(*template));
         let mut largest: Vec<u32> = (0..counter.groups.len() as u32).collect();
@@ -152,6 +156,7 @@ impl Profile {
                 example: Vec::new(),
                 variables: Vec::new(),
                 is_taken: false,
+                has_twin: false,
             };
             for (position, part) in parts::split(text).into_iter().enumerate() {
                 let Some(at) = part.range.clone().find(|at| is_placeholder(text[*at])) else { continue };
@@ -169,7 +174,7 @@ impl Profile {
         let of_shape =
             templates.of_shape.iter().map(|(template, names)| Some((of_template[*template as usize]?, *names)));
         let profile = Self {
-            shapes: Arc::clone(&shapes.counter),
+            shapes: Arc::clone(shapes),
             of_shape: of_shape.collect(),
             skipped_families: (counter.groups.len() - families.len()) as u32,
             families,
@@ -179,15 +184,19 @@ impl Profile {
         (profile, stems)
     }
 
-    fn add(&mut self, key: &[u8], shapes: &Shapes, links: &mut Links) {
-        let Some(located) = self.locate(key) else { return };
+    fn add(&mut self, rows: &Table, row: usize, shapes: &Shapes, links: &mut Links) {
+        let Some(key) = &key_at(rows, row) else { return };
+        let Some(located) = Located::in_row(shapes, &self.of_shape, row, key) else { return };
         let family = &mut self.families[located.family];
-        if family.example.is_empty() || key < &*family.example {
-            family.example = key.into();
+        if family.example.is_empty() || **key < *family.example {
+            family.example = key.to_vec();
         }
-        family.is_taken |= shapes.taken.as_ref().is_some_and(|taken| taken.find(key).is_some());
+        if !shapes.tags.groups.is_empty() {
+            family.is_taken |= shapes.tags.find(key).is_some();
+            family.has_twin |= shapes.bare_names.find(key).is_some();
+        }
         for (variable, hole) in family.variables.iter().zip(located.holes()) {
-            links.add(variable.entity, &located.split.bare.name[hole]);
+            links.add(variable.entity, &located.bare.name[hole]);
         }
     }
 
@@ -195,13 +204,18 @@ impl Profile {
     pub(super) fn shapes_of(&self, family: usize) -> impl Iterator<Item = &[u8]> {
         let own =
             (0..).zip(&self.of_shape).filter(move |(_, of)| of.is_some_and(|(index, _)| usize::from(index) == family));
-        own.map(|(shape, _)| text_and_tag(self.shapes.name(shape)).0)
+        own.map(|(shape, _)| text_and_tag(self.shapes.counter.name(shape)).0)
+    }
+
+    /// Finds the family of the key in a row of the profiled table.
+    pub(super) fn locate_row<'a>(&'a self, row: usize, key: &'a [u8]) -> Option<Located<'a>> {
+        Located::in_row(&self.shapes, &self.of_shape, row, key)
     }
 
     /// Finds the family of a key. A key that is not in the list, as in a command, may have one name that no listed key has.
     pub(super) fn locate<'a>(&self, key: &'a [u8]) -> Option<Located<'a>> {
         let split = Split::new(key);
-        let (family, names) = match self.shapes.find(&split.shape) {
+        let (family, names) = match self.shapes.counter.find(&split.shape) {
             Some(shape) => self.of_shape[shape as usize].map(|(family, names)| (family.into(), names))?,
             None => {
                 parts::split(text_and_tag(&split.shape).0).into_iter().enumerate().find_map(|(position, part)| {
@@ -211,6 +225,6 @@ impl Profile {
                 })?
             }
         };
-        Some(Located { split, family, names })
+        Some(Located { holes: split.holes(names).collect(), bare: split.bare, family })
     }
 }

@@ -4,9 +4,19 @@ use alloc::vec::Vec;
 
 use super::is_placeholder;
 
+/// A table has no branch that random ids would mispredict.
+const IS_HEX_DIGIT: [bool; 256] = {
+    let (mut all, mut byte) = ([false; 256], 0_u8);
+    while byte.is_ascii() {
+        all[byte as usize] = byte.is_ascii_hexdigit();
+        byte += 1;
+    }
+    all
+};
+
 /// The length of the UUID, IP address or MAC address that starts the text. These contain punctuation.
 pub(super) fn punctuated_id(text: &[u8]) -> Option<usize> {
-    let hex = |bytes: &[u8]| bytes.iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
+    let hex = |bytes: &[u8]| bytes.iter().take_while(|byte| IS_HEX_DIGIT[usize::from(**byte)]).count();
     let first = hex(text);
     let separator = *text.get(first)?;
     // The end of groups that have accepted lengths and are joined by the separator.

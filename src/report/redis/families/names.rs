@@ -6,6 +6,8 @@
 use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
+use hashbrown::HashTable;
+
 use super::{
     COST_PER_KEY, ID, NAME,
     parts::{self, PartSet},
@@ -20,9 +22,9 @@ use crate::{
 };
 
 /// This many words in one context are names: an entity rarely has as many fields.
-const MANY_WORDS: u64 = 20;
+const MANY_WORDS: u32 = 20;
 /// This many words are names if a time follows each, and are a queue's lists if they are beside its numbered jobs.
-const SEVERAL_WORDS: u64 = 4;
+const SEVERAL_WORDS: u32 = 4;
 
 /// The shapes by family.
 #[derive(Default)]
@@ -58,8 +60,9 @@ enum Kind {
 
 #[derive(Clone, Copy, Default)]
 struct Context {
+    words: u32,
     /// The number of its words that other contexts have too.
-    recurring: u64,
+    recurring: u32,
     is_name: bool,
 }
 
@@ -75,18 +78,12 @@ pub(super) struct Names {
 struct Search {
     sites: Vec<Site>,
     of_shape: Vec<Range<usize>>,
-    /// Each group's weight is its number of distinct words.
-    context_ids: Counter,
+    /// The hash of each context, and its index. With 64 bits, millions of contexts do not collide.
+    context_ids: HashTable<(u64, u32)>,
     contexts: Vec<Context>,
     /// Each group's weight is the number of contexts in which the word varies.
     words: Counter,
     name_prefixes: BTreeSet<u64>,
-}
-
-/// FNV-1a with 64 bits, so that millions of contexts do not collide.
-fn hash(texts: &[&[u8]]) -> u64 {
-    let add = |hash: u64, byte: &u8| (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3);
-    texts.iter().copied().flatten().fold(0xcbf2_9ce4_8422_2325, add)
 }
 
 impl Names {
@@ -95,16 +92,7 @@ impl Names {
             [Search::add, Search::count_uses, Search::count_recurring, Search::choose, Search::mark_prefixes];
         static NAMES: Job<(), Names> = Job::with_cache_size(1);
         let count = shapes.times.len();
-        let start = || {
-            let [context_ids, words, counter] = [2 * count, count, count].map(Counter::for_keys);
-            let search = Search { context_ids, words, ..Search::default() };
-            Ok(Self {
-                passes_done: 0,
-                remaining: 0..count,
-                search,
-                templates: Templates { counter, ..Templates::default() },
-            })
-        };
+        let start = || Ok(Self { remaining: 0..count, ..Self::default() });
         NAMES.run((rows.cache(), ()), budget, start, |Self { passes_done, remaining, search, templates }| {
             for pass in &PASSES[*passes_done..] {
                 budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| pass(search, shapes, shape)))?;
@@ -123,8 +111,8 @@ impl Search {
         &self.sites[self.of_shape[shape].clone()]
     }
 
-    fn words_in(&self, site: &Site) -> u64 {
-        self.context_ids.groups[site.context as usize].weight
+    fn words_in(&self, site: &Site) -> u32 {
+        self.contexts[site.context as usize].words
     }
 
     fn recurs(&self, site: &Site) -> bool {
@@ -154,16 +142,14 @@ impl Search {
                 _ if is_id(position + 1) => Kind::BeforeId,
                 _ => Kind::Free,
             };
-            let has_word = part.id.as_ref() != Some(&part.range);
-            let context = hash(&[&whole[..start], &[NAME], &whole[end..]]).to_le_bytes();
-            self.sites.push(Site {
-                context: self.context_ids.add(&context, has_word.into()),
-                word: self.words.add(&text[start..end], 0),
-                prefix: hash(&[&text[..end]]),
-                kind,
-            });
+            let hash = seahash::hash(&whole[..start]).rotate_left(1) ^ seahash::hash(&whole[end..]);
+            let entry = self.context_ids.entry(hash, |known| known.0 == hash, |known| known.0);
+            let context = entry.or_insert((hash, self.contexts.len() as u32)).get().1;
+            self.contexts.resize(self.context_ids.len(), Context::default());
+            self.contexts[context as usize].words += u32::from(part.id.as_ref() != Some(&part.range));
+            let (word, prefix) = (self.words.add(&text[start..end], 0), seahash::hash(&text[..end]));
+            self.sites.push(Site { context, word, prefix, kind });
         }
-        self.contexts.resize(self.context_ids.groups.len(), Context::default());
         self.of_shape.push(start..self.sites.len());
     }
 
@@ -181,7 +167,7 @@ impl Search {
     fn count_recurring(&mut self, _: &Shapes, shape: usize) {
         for site in &self.sites[self.of_shape[shape].clone()] {
             let recurs = self.recurs(site);
-            self.contexts[site.context as usize].recurring += u64::from(recurs);
+            self.contexts[site.context as usize].recurring += u32::from(recurs);
         }
     }
 

@@ -19,13 +19,21 @@ pub(super) struct Part {
     pub id: Option<Range<usize>>,
 }
 
+/// How strongly a byte separates parts; 0 for a letter or digit. A table has no branch that random ids would mispredict.
 const fn strength(byte: u8) -> u8 {
-    match byte {
-        b':' | b'/' | b'|' | b'#' | b',' | b' ' | b'{' | b'}' => 3,
-        b'_' | b'.' => 2,
-        _ if byte.is_ascii_alphanumeric() || !byte.is_ascii() => 0,
-        _ => 1,
-    }
+    const STRENGTHS: [u8; 256] = {
+        let (mut all, mut byte) = ([0; 256], 0_u8);
+        while byte.is_ascii() {
+            all[byte as usize] = match byte {
+                b':' | b'/' | b'|' | b'#' | b',' | b' ' | b'{' | b'}' => 3,
+                b'_' | b'.' => 2,
+                _ => !byte.is_ascii_alphanumeric() as u8,
+            };
+            byte += 1;
+        }
+        all
+    };
+    STRENGTHS[byte as usize]
 }
 
 /// Whether the byte separates parts in any key.

@@ -151,10 +151,10 @@ impl Affixes {
     /// The only variable in the tag that a family has.
     fn existing<'a>(profile: &Profile, family: &'a Family) -> Option<(&'a Variable, Self)> {
         let example = family.has_tags.then(|| profile.locate(&family.example))??;
-        let tag = example.split.bare.tag.as_ref()?;
+        let tag = example.bare.tag.as_ref()?;
         let mut inside = family.variables.iter().zip(example.holes()).filter(|(_, hole)| contains(tag, hole));
         let (variable, hole) = inside.next().filter(|_| inside.next().is_none())?;
-        Some((variable, Self { exists: true, ..Self::of(&example.split.bare.name, tag, hole) }))
+        Some((variable, Self { exists: true, ..Self::of(&example.bare.name, tag, hole) }))
     }
 }
 
@@ -174,6 +174,8 @@ pub(crate) struct Plan {
     decisions: Vec<Decision>,
     /// The choices that match no family.
     pub unmatched: Vec<String>,
+    /// For each family, the number of keys that are in the list.
+    listed_keys: Vec<u32>,
 }
 
 /// Plans are compared for one list of keys.
@@ -234,13 +236,25 @@ impl Plan {
             }
             Basis::Stored(entries) => stored::decisions(&profile, entries),
         };
-        let (affixes, choices) = (Affixes::of_entities(&profile), choices.into());
-        let mut plan =
-            Self { profile, choices, basis, derived: Vec::new(), affixes, decisions: derived, unmatched: Vec::new() };
+        let mut plan = Self { basis, ..Self::with_decisions(profile, choices, derived) };
         plan.drop_colliding_sets(keys, budget)?;
         plan.derived = plan.decisions.clone();
         plan.apply_choices();
         Ok(plan)
+    }
+
+    fn with_decisions(profile: Arc<Profile>, choices: &[String], decisions: Vec<Decision>) -> Self {
+        let (affixes, choices, basis) = (Affixes::of_entities(&profile), choices.into(), Basis::Names);
+        let listed_keys = profile.families.iter().map(|family| family.keys).collect();
+        Self { profile, choices, basis, derived: Vec::new(), affixes, decisions, unmatched: Vec::new(), listed_keys }
+    }
+
+    /// Does not count the keys in these rows, which only commands have.
+    pub fn without_keys(mut self, keys: &Table, rows: Range<usize>) -> Self {
+        for family in rows.filter_map(|row| Some(self.profile.locate_row(row, &key_at(keys, row)?)?.family)) {
+            self.listed_keys[family] -= 1;
+        }
+        self
     }
 
     /// Only a key that has a tag can have another key's new name.
@@ -259,15 +273,15 @@ impl Plan {
         let start = || {
             Ok(Progress {
                 remaining: 0..keys.len(),
-                names: Counter::for_keys(keys.len()),
+                names: Counter::default(),
                 owners: Vec::new(),
                 colliding: Vec::new(),
             })
         };
         let resume = |Progress { remaining, names, owners, colliding }: &mut Progress| {
             budget.scan(remaining, COST_PER_KEY, |range| {
-                for key in range.filter_map(|row| key_at(keys, row)) {
-                    let tag = self.find(&key).filter(|tag| tag.range.len() < key.len());
+                for (row, key) in range.filter_map(|row| Some((row, key_at(keys, row)?))) {
+                    let tag = self.find_in_row(row, &key).filter(|tag| tag.range.len() < key.len());
                     let subject = tag.as_ref().and_then(|tag| self.decisions[usize::from(tag.family)].subject);
                     let name = tag.map_or(Cow::Borrowed(&*key), |tag| tag.apply(&key).into());
                     let Some(owner) = owners.get(names.add(&name, 0) as usize) else {
@@ -310,15 +324,7 @@ impl Plan {
             }
         };
         let decisions = profile.families.iter().map(suggest).collect();
-        let mut plan = Self {
-            profile,
-            choices: choices.into(),
-            basis: Basis::Names,
-            derived: Vec::new(),
-            affixes,
-            decisions,
-            unmatched: Vec::new(),
-        };
+        let mut plan = Self::with_decisions(profile, choices, decisions);
         plan.apply_choices();
         plan.link_chosen_words();
         plan.drop_useless_tags();
@@ -400,6 +406,12 @@ impl Plan {
         self.decisions.iter().any(|decision| decision.reason == Reason::Chosen)
     }
 
+    /// Whether tags are added, other than to families that are also listed with tags.
+    pub fn adds_new_tags(&self) -> bool {
+        let mut all = self.profile.families.iter().zip(&self.decisions);
+        all.any(|(family, decision)| decision.reason.adds_tag() && (family.has_tags || !family.has_twin))
+    }
+
     /// Whether at least half of the keys have a tag.
     pub fn is_mostly_tagged(&self) -> bool {
         let tagged = self.profile.families.iter().filter(|family| family.has_tags).map(|family| family.keys);
@@ -421,6 +433,11 @@ impl Plan {
         self.tag_of(&self.profile.locate(key)?)
     }
 
+    /// The same for the key in a row of the profiled table.
+    pub fn find_in_row(&self, row: usize, key: &[u8]) -> Option<Tag> {
+        self.tag_of(&self.profile.locate_row(row, key)?)
+    }
+
     /// The tag of a key without braces, if that is an id and not the whole key.
     pub fn inner_id<'a>(&self, key: &'a [u8]) -> Option<&'a [u8]> {
         let tag = key.get(self.find(key)?.range).filter(|tag| tag.len() < key.len())?;
@@ -434,8 +451,8 @@ impl Plan {
 
     /// Where a key gets its tag, if that is its last id. A word may be a field, unless it is a symbol in capitals such as `BBCA`.
     pub(super) fn tagged_id(&self, key: &[u8]) -> Option<Range<usize>> {
-        let key = self.profile.locate(key).filter(|key| key.split.bare.tag.is_none())?;
-        let (name, tag) = (&key.split.bare.name, self.tag_of(&key)?.range);
+        let key = self.profile.locate(key).filter(|key| key.bare.tag.is_none())?;
+        let (name, tag) = (&key.bare.name, self.tag_of(&key)?.range);
         let variables = self.profile.families[key.family].variables.iter().zip(key.holes());
         let (last, hole) = variables.filter(|(variable, _)| !variable.is_time).last()?;
         let is_symbol =
@@ -457,7 +474,7 @@ impl Plan {
                     Subject::Set(number) => 1 + self.affixes.len() + self.choices.len() + number,
                 },
             ),
-            _ => (key.split.bare.tag.clone()?, EXISTING),
+            _ => (key.bare.tag.clone()?, EXISTING),
         };
         Some(Tag { range, prefix, kind: kind as u16, family: key.family as u16 })
     }

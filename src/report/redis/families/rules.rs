@@ -7,7 +7,7 @@
 //!    users 1 to 80.
 //! 4. The tag is the first linked part that has keys of its own (`order:7` beside `order:7:line:2`), or else the shared part with
 //!    the most values. It is never a time or a constant.
-//! 5. A family is left alone if it shares nothing, has tags, or could collide with a tagged key. So are all but the 1,000 largest
+//! 5. A family is left alone if it shares nothing, has tags, or has a key that is the tag of others. So are all but the 1,000 largest
 //!    families.
 //! 6. In a list of up to 40 keys, a word that two keys share can be a name, and `user1` an id.
 //! 7. If one tag would hold over a third of the keys, and more than 12, nothing is renamed until you choose it.
@@ -129,12 +129,12 @@ impl<'a> Rules<'a> {
         let example = self.profile.locate(&family.example)?;
         let is_group = |(variable, id): &(&Variable, core::ops::Range<usize>)| {
             let (entity, usage) = (self.entity(variable), self.usage[variable.entity]);
-            let digits = example.split.bare.name[id.clone()].iter().filter(|byte| byte.is_ascii_digit()).count();
+            let digits = example.bare.name[id.clone()].iter().filter(|byte| byte.is_ascii_digit()).count();
             // One digit is a version or an instance, as in `:1:`, `s3` or `eu-west-1`, unless it is a number after a noun.
             // In a small list, it can also end a word, as in `user1`.
             let noun = family.noun(variable).len();
             let follows_noun = id.len() == 1 && noun > 0 && variable.part.len() <= noun + 2;
-            let ends_word = matches!(example.split.bare.name[id.clone()], [.., b'A'..=b'z', b'0'..=b'9']);
+            let ends_word = matches!(example.bare.name[id.clone()], [.., b'A'..=b'z', b'0'..=b'9']);
             let is_id = digits != 1 || id.len() > 8 || follows_noun || ends_word && self.profile.keys <= SMALL_LIST;
             let max_keys = match usage {
                 Usage { is_beside_other_ids: false, .. } => MAX_KEYS_OF_ONE_ID,

@@ -1,10 +1,10 @@
 //! Counts the keys by shape: the key without its ids and the braces of its hash tag.
 
-use alloc::{borrow::Cow, rc::Rc, sync::Arc, vec::Vec};
+use alloc::{borrow::Cow, sync::Arc, vec::Vec};
 use core::ops::Range;
 
 use super::{
-    COST_PER_KEY, ID, NAME, formats, is_placeholder, key_at,
+    COST_PER_KEY, ID, NAME, formats, key_at,
     parts::{self, Part, PartSet},
     with_placeholders,
 };
@@ -28,12 +28,20 @@ impl<'a> Split<'a> {
         let parts = parts::split(&bare.name);
         let mut text = Cow::Borrowed(&*bare.name);
         // A binary key can have the placeholders' bytes.
-        for at in (0..text.len()).filter(|at| is_placeholder(bare.name[*at])) {
-            text.to_mut()[at] = NAME - 1;
+        if !text.is_ascii() {
+            text.to_mut().iter_mut().for_each(|byte| *byte = (*byte).min(NAME - 1));
         }
         let mut shape = with_placeholders(&text, parts.iter().filter_map(|part| Some((part.id.clone()?, ID))));
         shape.push(bare.tag.is_some().into());
         Self { bare, parts, shape }
+    }
+
+    /// Where the key without braces has its ids, and the parts in `names`.
+    pub fn holes(&self, names: PartSet) -> impl Iterator<Item = Range<u32>> {
+        let hole = move |(position, part): (usize, &Part)| {
+            if names >> position & 1 == 1 { Some(part.range.clone()) } else { part.id.clone() }
+        };
+        self.parts.iter().enumerate().filter_map(hole).map(|hole| hole.start as u32..hole.end as u32)
     }
 
     fn possible_times(&self) -> PartSet {
@@ -56,42 +64,55 @@ pub(super) fn text_and_tag(shape: &[u8]) -> (&[u8], bool) {
     shape.split_last().map_or((shape, false), |(has_tag, text)| (text, *has_tag != 0))
 }
 
+#[derive(Default)]
 pub(super) struct Shapes {
-    remaining: Range<usize>,
-    /// Shared with the plan, which outlives the table's cache in a report.
-    pub counter: Arc<Counter>,
+    pub counter: Counter,
+    /// Each row's shape, and where its ids start in `ids`. Splitting a key again would be most of the work of a later pass.
+    rows: Vec<(u32, u32)>,
+    ids: Vec<Range<u32>>,
     /// For each shape, the parts that could be a time in all its keys.
     pub times: Vec<PartSet>,
-    /// The tags of tagged keys, and their names without braces.
-    pub taken: Option<Counter>,
+    /// The hash tags that keys have.
+    pub tags: Counter,
+    /// Those keys without their braces.
+    pub bare_names: Counter,
     pub keys: u32,
 }
 
 impl Shapes {
-    pub fn of(rows: &Table, budget: &Budget) -> Resumable<Rc<Self>> {
-        static SHAPES: Job<(), Shapes> = Job::with_cache_size(1);
-        let start = || {
-            let counter = Arc::new(Counter::for_keys(rows.len()));
-            Ok(Self { remaining: 0..rows.len(), counter, times: Vec::new(), taken: None, keys: 0 })
-        };
-        SHAPES.run((rows.cache(), ()), budget, start, |Self { remaining, counter, times, taken, keys }| {
-            let counter = Arc::make_mut(counter);
-            budget.scan(remaining, COST_PER_KEY, |range| {
-                for key in range.filter_map(|row| key_at(rows, row)) {
-                    let split = Split::new(&key);
-                    let shape = counter.add(&split.shape, 0) as usize;
-                    times.resize(counter.groups.len(), PartSet::MAX);
-                    if times[shape] != 0 {
-                        times[shape] &= split.possible_times();
-                    }
-                    if let Some(tag) = split.bare.tag {
-                        let taken = taken.get_or_insert_with(|| Counter::for_keys(rows.len()));
-                        taken.add(&split.bare.name[tag], 0);
-                        taken.add(&split.bare.name, 0);
-                    }
-                    *keys += 1;
-                }
-            })
-        })
+    /// The result is shared with the plan, which outlives the table's cache in a report.
+    pub fn of(rows: &Table, budget: &Budget) -> Resumable<Arc<Self>> {
+        static SHAPES: Job<(), (Range<usize>, Arc<Shapes>)> = Job::with_cache_size(1);
+        let start = || Ok((0..rows.len(), Arc::default()));
+        let done = SHAPES.run((rows.cache(), ()), budget, start, |(remaining, shapes)| {
+            // Nothing is shared until the job is done.
+            let Some(shapes) = Arc::get_mut(shapes) else { return Ok(()) };
+            budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|row| shapes.add(key_at(rows, row).as_deref())))
+        })?;
+        Ok(Arc::clone(&done.1))
+    }
+
+    fn add(&mut self, key: Option<&[u8]>) {
+        let first_id = self.ids.len() as u32;
+        let Some(split) = key.map(Split::new) else { return self.rows.push((0, first_id)) };
+        let shape = self.counter.add(&split.shape, 0);
+        self.rows.push((shape, first_id));
+        self.ids.extend(split.holes(0));
+        self.times.resize(self.counter.groups.len(), PartSet::MAX);
+        if self.times[shape as usize] != 0 {
+            self.times[shape as usize] &= split.possible_times();
+        }
+        if let Some(tag) = split.bare.tag {
+            self.tags.add(&split.bare.name[tag], 0);
+            self.bare_names.add(&split.bare.name, 0);
+        }
+        self.keys += 1;
+    }
+
+    /// The shape and the ids of the key in a row.
+    pub fn of_row(&self, row: usize) -> (u32, &[Range<u32>]) {
+        let ((shape, start), end) =
+            (self.rows[row], self.rows.get(row + 1).map_or(self.ids.len(), |next| next.1 as usize));
+        (shape, &self.ids[start as usize..end])
     }
 }

@@ -87,7 +87,7 @@ impl Blocks<'_> {
 
     /// The heaviest hash tag and one of its keys, unless that key is in a group.
     fn of_heaviest_tag(&self) -> Option<Block> {
-        let slots = self.what_if.slots();
+        let slots = &self.what_if.renamed.slots;
         let tag = slots.hot_tags(&slots.no_tag.load, self.owners).into_iter().next().filter(|tag| tag.keys > 1)?;
         let id = slots.no_tag.load.heaviest_row(tag.slot).filter(|id| self.what_if.groups.of_key(*id).is_none())?;
         Some(Block { keys: tag.keys, ..self.of_keys(&[id]) })

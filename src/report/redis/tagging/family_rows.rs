@@ -9,13 +9,14 @@ use super::{Groups, KeyGroup, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
     order::tree_of,
-    redis::{SLOTS, slot},
+    redis::SLOTS,
     report::{
         label,
         redis::{
             Owners,
-            families::{Basis, COST_PER_KEY, Plan, Reason, Row, key_at},
+            families::{COST_PER_KEY, Plan, Reason, Row, key_at},
             ids::Ids,
+            slots::slot_of_hashed,
         },
         share,
     },
@@ -48,7 +49,7 @@ pub struct FamilyRow {
     pub state: &'static str,
     /// An example key.
     pub parts: Vec<FamilyPart>,
-    /// Short labels of up to six more of the row's families, such as `prefs`.
+    /// The templates of up to six more of the row's families.
     pub others: Vec<String>,
     /// The parts between which the keys cannot decide, the suggested one first.
     pub choices: Vec<FamilyChoice>,
@@ -62,6 +63,21 @@ pub struct FamilyRow {
     /// One of its families that has an id, if commands give all their keys one tag.
     #[serde(skip)]
     pub(crate) gathered: Option<String>,
+}
+
+/// The names of a [family](FamilyRow) of keys before and after the hash-tag switch, with `<id>`, `<name>` or `<time>` for what varies.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[non_exhaustive]
+pub struct FamilyPattern {
+    /// As typed, such as `user:<id>:cart`.
+    pub old: String,
+    /// With the suggested or chosen tag, such as `user:{<id>}:cart`; without a tag while the switch removes them.
+    pub new: String,
+    /// The number of listed keys.
+    pub keys: u32,
+    /// The index of its row in [`TaggingReport::families`](super::TaggingReport::families); `None` if that is not listed.
+    pub row: Option<usize>,
 }
 
 /// A part of the example key of a [`FamilyRow`].
@@ -136,10 +152,12 @@ pub(super) struct Listing {
     plan: Arc<Plan>,
     pub rows: Vec<Row>,
     pub more: u32,
+    /// Those of all rows, listed or not.
+    families: Vec<u16>,
     /// The index in `rows` of each listed family.
     by_family: BTreeMap<u16, usize>,
-    /// For the first alternatives, in the order of the rows: the new names, and the weight of each slot.
-    loads: Vec<(Rename, Vec<u64>)>,
+    /// For the first alternatives, in the order of the rows: the tags, and the weight of each slot.
+    loads: Vec<(Selector, Vec<u64>)>,
     remaining: Range<usize>,
 }
 
@@ -148,30 +166,56 @@ impl Listing {
         static LISTING: Job<Arc<Plan>, Listing> = Job::with_cache_size(2);
         let start = || {
             let mut rows = plan.rows();
-            let all = rows.len();
+            let (all, families) = (rows.len(), rows.iter().flat_map(|row| row.families.clone()).collect());
             let open = rows.partition_point(|row| row.reason.adds_tag() || row.reason == Reason::TooBroad);
             rows.drain(open.min(MAX_ROWS - MIN_ROWS_LEFT_ALONE.min(all - open))..open);
             rows.truncate(MAX_ROWS);
             let alternatives = rows.iter().flat_map(|row| &row.alternatives).take(MAX_LOADS);
             let plans = alternatives.map(|one| Arc::new(plan.with_choices(&one.choices)));
-            let renames = plans.map(|plan| Rename::Tag(Selector::Families(plan).after(ids)));
-            let loads: Vec<_> = renames.map(|rename| (rename, vec![0; SLOTS.into()])).collect();
+            let loads: Vec<_> =
+                plans.map(|plan| (Selector::Families(plan).after(ids), vec![0; SLOTS.into()])).collect();
             let remaining = 0..if loads.is_empty() { 0 } else { table.len() };
             let more = (all - rows.len()) as u32 + plan.skipped_families();
-            let families = rows.iter().enumerate().flat_map(|(at, row)| row.families.iter().map(move |one| (*one, at)));
-            let by_family = tree_of(families);
-            Ok(Self { plan: Arc::clone(plan), rows, more, by_family, loads, remaining })
+            let listed = rows.iter().enumerate().flat_map(|(at, row)| row.families.iter().map(move |one| (*one, at)));
+            let by_family = tree_of(listed);
+            Ok(Self { plan: Arc::clone(plan), rows, more, families, by_family, loads, remaining })
         };
         LISTING.run((table.cache(), Arc::clone(plan)), budget, start, |Self { loads, remaining, .. }| {
             budget.scan(remaining, COST_PER_KEY * loads.len().max(1), |range| {
                 for (row, key) in range.filter_map(|row| Some((row, key_at(table, row)?))) {
-                    for (rename, weights) in &mut *loads {
-                        let weight: &mut u64 = &mut weights[usize::from(slot(&rename.apply(&key)).get())];
+                    let name = BareKey::new(&key).name;
+                    for (selector, weights) in &mut *loads {
+                        let hashed = selector.find_in_row(row, &key).map_or(&*key, |tag| &name[tag.range]);
+                        let weight: &mut u64 = &mut weights[usize::from(slot_of_hashed(hashed).get())];
                         *weight = weight.saturating_add(table.weight(row).thousandths());
                     }
                 }
             })
         })
+    }
+
+    /// The families that are renamed and the largest others, and the number of the rest.
+    pub fn patterns(&self, rename: &Rename) -> (Vec<FamilyPattern>, u32) {
+        let (plan, mut patterns, mut unchanged) = (&self.plan, Vec::new(), 0);
+        for &family in &self.families {
+            let (old, tagged) = (plan.typed_template(family), plan.template(family));
+            let new = match tagged.strip_prefix('{').and_then(|inner| inner.strip_suffix('}')) {
+                _ if rename.removes_tags() => String::from_utf8_lossy(&BareKey::new(old.as_bytes()).name).into(),
+                // Braces around a whole key do not move it.
+                Some(inner) if inner == old && !plan.has_built_names() => old.clone(),
+                _ => tagged,
+            };
+            unchanged += usize::from(new == old);
+            if new != old || unchanged <= MAX_ROWS {
+                patterns.push(FamilyPattern {
+                    old,
+                    new,
+                    keys: plan.listed_keys(family),
+                    row: self.row_of_family(family),
+                });
+            }
+        }
+        (patterns, unchanged.saturating_sub(MAX_ROWS) as u32 + plan.skipped_families())
     }
 
     pub fn row_of_family(&self, family: u16) -> Option<usize> {
@@ -190,15 +234,13 @@ impl Listing {
         group: &dyn Fn(u32) -> KeyGroup,
     ) -> Vec<FamilyRow> {
         let mut loads = self.loads.iter().map(|(_, weights)| busiest_master(weights, owners));
-        // A command fails unless all its families are renamed.
-        let max_others = if self.plan.basis == Basis::Names { MAX_OTHERS } else { usize::MAX };
         let describe = |(row, &(count, heaviest)): (&Row, &(u32, Option<u32>))| {
             let members = heaviest.iter().flat_map(|index| &groups.members[index]);
             let is_of_row = |key: &[u8]| self.plan.find(key).is_some_and(|tag| row.families.contains(&tag.family));
             let member = members.filter_map(|id| key_at(table, *id as usize)).filter(|key| is_of_row(key)).min();
             let key = member.as_deref().unwrap_or_else(|| self.plan.smallest_key(row.families[0]));
             let (family, parts) = self.parts(row, key).unwrap_or((row.families[0], Vec::new()));
-            let others = row.families.iter().filter(|other| **other != family).take(max_others);
+            let others = row.families.iter().filter(|other| **other != family).take(MAX_OTHERS);
             let choices = row.alternatives.iter().map(|one| FamilyChoice {
                 name: label(&one.name),
                 example: label(&one.example),
@@ -215,7 +257,7 @@ impl Listing {
                 groups: count,
                 state: "",
                 parts,
-                others: others.map(|other| label(self.plan.difference(*other, family).as_bytes())).collect(),
+                others: others.map(|other| label(self.plan.template(*other).as_bytes())).collect(),
                 choices: choices.collect(),
                 group: heaviest.map(group),
                 reason: row.reason,

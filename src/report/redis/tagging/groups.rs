@@ -19,7 +19,7 @@ use crate::{
         Owners,
         counter::Counter,
         families::{COST_PER_KEY, Tag, key_at},
-        slots::SlotsByStrategy,
+        slots::{SlotsByStrategy, slot_of_hashed},
     },
     report::sample,
     scenario::{Table, tagging::BareKey},
@@ -39,7 +39,7 @@ pub(super) struct Groups {
     /// A group's name is its [`Tag::kind`], then the part's value.
     pub counter: Counter,
     /// Each row's group, and where the part is in its key. Finding that is most of the work of a rename.
-    of_row: Vec<Option<(u32, Range<usize>)>>,
+    of_row: Vec<Option<(u32, Range<u32>)>>,
     /// For each group, a bit for each row of the [`Listing`] that has keys in it.
     listed_rows: Vec<u32>,
     /// The number of keys that are not null.
@@ -64,7 +64,7 @@ pub(super) struct Groups {
 impl Groups {
     pub fn of(rows: &Table, selector: &Selector, listing: Option<&Listing>, budget: &Budget) -> Resumable<Rc<Self>> {
         static GROUPS: Job<Selector, Groups> = Job::with_cache_size(1);
-        let start = || Ok(Self { remaining: 0..rows.len(), counter: Counter::for_keys(rows.len()), ..Self::default() });
+        let start = || Ok(Self { remaining: 0..rows.len(), ..Self::default() });
         GROUPS.run((rows.cache(), selector.clone()), budget, start, |groups| {
             budget.scan(&mut groups.remaining.clone(), COST_PER_KEY, |range| {
                 groups.remaining.start = range.end;
@@ -117,10 +117,10 @@ impl Groups {
         row: usize,
         selector: &Selector,
         listing: Option<&Listing>,
-    ) -> Option<(u32, Range<usize>)> {
+    ) -> Option<(u32, Range<u32>)> {
         let key = key_at(rows, row)?;
         self.keys += 1;
-        let (bare, tag) = (BareKey::new(&key), selector.find(&key));
+        let (bare, tag) = (BareKey::new(&key), selector.find_in_row(row, &key));
         self.tagged += u32::from(bare.tag.is_some());
         self.padded += u32::from(key.starts_with(b" ") || key.ends_with(b" "));
         self.without_part += u32::from(tag.is_none());
@@ -132,12 +132,12 @@ impl Groups {
         if let Some(listed) = listing.and_then(|listing| listing.row_of_family(family)) {
             self.listed_rows[group as usize] |= 1 << listed;
         }
-        Some((group, range))
+        Some((group, range.start as u32..range.end as u32))
     }
 
     fn list(&mut self, listing: Option<&Listing>) {
-        self.shared = self.counter.shared();
-        self.shared_keys = self.counter.groups.iter().map(|group| group.keys).filter(|keys| *keys > 1).sum();
+        let sizes = self.counter.groups.iter().map(|group| group.keys).filter(|keys| *keys > 1);
+        (self.shared, self.shared_keys) = (sizes.clone().count() as u32, sizes.sum());
         let weight = |group: u32| self.counter.groups[group as usize].weight;
         let least = self.counter.heaviest(LISTED_GROUPS, 2).last().map_or(0, |group| weight(*group));
         let all = (0..).zip(&self.counter.groups).filter(|(_, group)| group.keys > 1 && group.weight >= least);
@@ -187,14 +187,17 @@ impl Spread {
 }
 
 /// The keys under their new names.
-pub(super) struct Renamed {
-    rows_done: usize,
+pub(in crate::report::redis) struct Renamed {
+    /// The rows, and then the groups.
+    steps_done: usize,
+    /// For each group, its tag's slot, and the number and weight of the keys that get it. Counting each key by name is slower.
+    added: Vec<Option<(Slot, u32, u64)>>,
     pub slots: SlotsByStrategy,
     pub changed: u32,
     /// The number of changed keys that had a tag.
     pub retagged: u32,
     /// For each group.
-    pub spreads: Vec<Spread>,
+    pub(super) spreads: Vec<Spread>,
     pub split: u32,
     /// The group and the slot of each key that is not in the slot of its group's first.
     strays: Vec<(u32, Slot)>,
@@ -211,13 +214,11 @@ impl Rename {
         }
         // One for each position of the switch.
         static COLLISIONS: Job<Rename, Progress> = Job::with_cache_size(2);
-        // The suggested tags avoid the names that are taken.
-        let is_suggested = matches!(&self, Self::Tag(Selector::Families(plan)) if !plan.has_choice());
-        if groups.tagged == 0 || self == Self::Keep || is_suggested {
+        if groups.tagged == 0 || self == Self::Keep {
             return Ok(self);
         }
-        let names = || Counter::for_keys(rows.len());
-        let start = || Ok(Progress { remaining: 0..2 * rows.len(), names: names(), colliding: Arc::default() });
+        let start =
+            || Ok(Progress { remaining: 0..2 * rows.len(), names: Counter::default(), colliding: Arc::default() });
         let resume = |Progress { remaining, names, colliding }: &mut Progress| {
             budget.scan(remaining, COST_PER_ROW, |range| {
                 for turn in range {
@@ -231,7 +232,7 @@ impl Rename {
                     }
                 }
             })?;
-            *names = Counter::for_keys(0);
+            *names = Counter::default();
             Ok(())
         };
         let colliding = Arc::clone(&COLLISIONS.run((rows.cache(), self.clone()), budget, start, resume)?.colliding);
@@ -240,7 +241,7 @@ impl Rename {
 }
 
 impl Renamed {
-    pub fn of(
+    pub(super) fn of(
         rows: &Table,
         groups: &Groups,
         (selector, rename): (&Selector, &Rename),
@@ -250,8 +251,9 @@ impl Renamed {
         static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
         let start = || {
             Ok(Self {
-                rows_done: 0,
-                slots: SlotsByStrategy::literal(rows),
+                steps_done: 0,
+                added: vec![None; if *rename == Rename::Keep { 0 } else { groups.counter.groups.len() }],
+                slots: SlotsByStrategy::literal(),
                 changed: 0,
                 retagged: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
@@ -260,11 +262,20 @@ impl Renamed {
             })
         };
         RENAMED.run((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed| {
-            budget.scan(&mut (renamed.rows_done..rows.len()), COST_PER_ROW, |range| {
-                renamed.rows_done = range.end;
-                range.for_each(|row| renamed.add(rows, row, groups, rename));
+            budget.scan(&mut (renamed.steps_done..rows.len() + renamed.added.len()), COST_PER_ROW, |range| {
+                renamed.steps_done = range.end;
+                for step in range {
+                    let Some(group) = step.checked_sub(rows.len()) else {
+                        renamed.add(rows, step, groups, rename);
+                        continue;
+                    };
+                    if let Some((_, keys, weight)) = renamed.added[group] {
+                        renamed.slots.literal_tags.add(groups.name(group as u32), keys, weight);
+                    }
+                }
             })?;
-            renamed.slots.finish();
+            renamed.added = Vec::new();
+            renamed.slots.literal_tags.finish();
             Ok(())
         })
     }
@@ -277,9 +288,14 @@ impl Renamed {
                 // If the new name differs from the old one, only its tag matters.
                 if !key.contains(&b'{') {
                     self.changed += 1;
-                    return Some(self.slots.add_tagged(rows, row, groups.name(*group)));
+                    let (slot, keys, sum) =
+                        self.added[*group as usize].get_or_insert_with(|| (slot_of_hashed(groups.name(*group)), 0, 0));
+                    let weight = rows.weight(row).thousandths();
+                    (*keys, *sum) = (*keys + 1, sum.saturating_add(weight));
+                    self.slots.no_tag.load.add(&[*slot], row as u32, weight);
+                    return Some(*slot);
                 }
-                Tag::put(&key, range.clone(), groups.name(*group)).into()
+                Tag::put(&key, range.start as usize..range.end as usize, groups.name(*group)).into()
             }
             (Rename::Untag | Rename::Except(..), _) => rename.apply(&key),
             _ => (&*key).into(),

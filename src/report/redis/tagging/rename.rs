@@ -47,6 +47,11 @@ impl Selector {
         }
     }
 
+    /// The same for the key in a row of the what-if's table. Beside ids, the plan has other rows.
+    pub(super) fn find_in_row(&self, row: usize, key: &[u8]) -> Option<Tag> {
+        if let Self::Families(plan) = self { plan.find_in_row(row, key) } else { self.find(key) }
+    }
+
     /// Whether a tag of this length is added to a key. Braces around a whole key do not move it, so they are suggested only
     /// if a script may build other names from it.
     pub(super) fn adds(&self, tag_length: usize, key: &[u8]) -> bool {

@@ -12,12 +12,14 @@ use crate::{
         redis::{Example, TaggingReport},
     },
     say::{Sentence, Text, Voice},
+    scenario::Reading,
 };
 
 /// `None` where a command or a doubt about the tag leads, or the usual headline has the number.
 pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let redis = &voice.report.redis;
-    let tagging = redis.tagging.as_deref().filter(|tagging| tagging.is_auto && tagging.groups > 0)?;
+    let tagging =
+        redis.tagging.as_deref().filter(|tagging| redis.table.reading == Reading::Auto && tagging.groups > 0)?;
     let (overload, adds_tags) = (overload(voice), tagging.is_on && tagging.renamed > 0);
     let groups_ids = tagging.ids.is_some() && answer(voice.report) != RedisAnswer::PatternsSpanSlots;
     let applies = groups_ids || tagging.ids.is_none() && adds_tags && (redis.is_small() || overload.is_some());
@@ -40,7 +42,7 @@ pub(in crate::say) fn shared_slots(voice: &Voice) -> Option<Text> {
     let (redis, settings) = (&voice.report.redis, &voice.report.settings);
     let (all, together, are_pairs) = match redis.tagging.as_deref() {
         Some(TaggingReport { ids: Some(ids), .. }) if answer(voice.report) == RedisAnswer::PatternsSpanSlots => {
-            (ids.count, ids.count + redis.keys_in_one_slot - redis.input_keys, ids.names_each == 2)
+            (ids.count, ids.count + redis.keys_in_one_slot - redis.input_keys, redis.table.patterns.len() == 2)
         }
         Some(tagging) => {
             let [groups, split] = tagging.shown_groups();
@@ -81,7 +83,7 @@ fn about_id(voice: &Voice, example: &Example) -> Option<Text> {
     let reply = if a.slot == b.slot { "prefixes.runs" } else { "prefixes.fails" };
     let reply = voice.message_with(reply, &values![a = marked_key(a), b = marked_key(b)]);
     // A single id may be a lookup.
-    let as_typed = voice.report.redis.ids()?.only_slot.map(|slot| {
+    let as_typed = voice.report.redis.only_slot.map(|slot| {
         let values = values![id = voice.short_key(Some(&example.group.part)), slot = slot.to_string()];
         voice.message_with("prefixes.asTyped", &values)
     });

@@ -1,6 +1,6 @@
 //! The text about key families: what is uncertain about their tags, and why some get none.
 
-use alloc::{format, string::String};
+use alloc::format;
 
 use super::{groups, headline::unit};
 use crate::{
@@ -46,7 +46,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
         let group = row.group.as_ref();
         let values = values![
             part = part(voice, row),
-            family = template(row),
+            family = pattern(&row.template),
             tag = voice.short_key(group.map(|group| format!("{{{}}}", group.name)).as_deref()),
             slot = number_or_dash(group.and_then(|group| group.slot))
         ];
@@ -78,15 +78,15 @@ fn explains_guess(voice: &Voice) -> bool {
         && few_groups(voice.report).is_none()
 }
 
-fn template(row: &FamilyRow) -> Text {
-    Text::key(&label(row.template.as_bytes()))
+fn pattern(text: &str) -> Text {
+    Text::key(&label(text.as_bytes()))
 }
 
 fn why_it_asks(voice: &Voice, row: &FamilyRow) -> Text {
     let largest = row.choices.first().map_or(row.keys, |choice| choice.largest);
     voice.message_with(
         "families.asks.rest",
-        &values![family = template(row), n = largest, m = voice.report.redis.literal_keys()],
+        &values![family = pattern(&row.template), n = largest, m = voice.report.redis.literal_keys()],
     )
 }
 
@@ -94,9 +94,8 @@ fn why_it_asks(voice: &Voice, row: &FamilyRow) -> Text {
 pub(super) fn caveat(voice: &Voice) -> Text {
     let Some(tagging) = voice.report.redis.tagging.as_deref() else { return Text::default() };
     let question = tagging.question().filter(|_| tagging.is_on && answer(voice.report) != RedisAnswer::AsksForPart);
-    let unmatched = tagging.unmatched.iter();
-    let unmatched = unmatched
-        .map(|text| voice.message_with("families.unmatched", &values![family = Text::key(&label(text.as_bytes()))]));
+    let unmatched =
+        tagging.unmatched.iter().map(|text| voice.message_with("families.unmatched", &values![family = pattern(text)]));
     let basis = match tagging.is_from_names {
         true if explains_guess(voice) => "families.check",
         true => "families.fromNames",
@@ -140,21 +139,24 @@ fn note(voice: &Voice, row: &FamilyRow) -> Text {
     voice.message_with(id, &values![size = size, part = part(voice, row), command = row.command.clone()])
 }
 
-/// Each row of linked families.
+/// Each family with its old and new names. The first of a linked set has the note.
 pub(super) fn table(table: &TableBuilder) -> Table {
     let voice = table.voice;
     let tagging = voice.report.redis.tagging.as_deref();
+    let is_applied = tagging.is_some_and(|tagging| tagging.is_on || tagging.renamed > 0);
     let columns = [
-        table.text_column("family", "table.family"),
+        table.text_column("family", "table.oldPattern"),
+        table.text_column("new-pattern", if is_applied { "table.newPattern" } else { "table.suggestedPattern" }),
         table.number_column("keys", "table.keys"),
         table.text_column("note", "table.familyNote"),
     ];
-    let rows = tagging.iter().flat_map(|tagging| &tagging.families).map(|row| {
-        let mut family = template(row);
-        family.extend(if row.others.is_empty() { String::new() } else { format!(" + {}", row.others.join(", ")) });
-        Row::new([family.into(), table.count(row.keys), note(voice, row).into()])
+    let mut previous = None;
+    let rows = tagging.iter().flat_map(|tagging| &tagging.patterns).map(|family| {
+        let row = family.row.filter(|row| previous.replace(*row) != Some(*row));
+        let note = row.zip(tagging).map(|(row, tagging)| note(voice, &tagging.families[row])).unwrap_or_default();
+        Row::new([pattern(&family.old).into(), pattern(&family.new).into(), table.count(family.keys), note.into()])
     });
-    table.build_truncated("table.redis-families", columns, rows, tagging.map_or(0, |tagging| tagging.more_families))
+    table.build_truncated("table.redis-families", columns, rows, tagging.map_or(0, |tagging| tagging.more_patterns))
 }
 
 /// The parts between which the keys cannot decide, with the template that selects each.
@@ -168,7 +170,7 @@ pub(super) fn choices(table: &TableBuilder) -> Table {
     ];
     let families = voice.report.redis.tagging.iter().flat_map(|tagging| &tagging.families);
     let rows = families.flat_map(|row| &row.choices).map(|choice| {
-        let [template, example] = [&choice.template, &choice.example].map(|text| Text::key(&label(text.as_bytes())));
+        let [template, example] = [&choice.template, &choice.example].map(|text| pattern(text));
         Row::new([template.into(), example.into(), table.count(choice.groups), table.percent(choice.busiest_master)])
     });
     table.build("table.redis-choices", columns, rows)

@@ -126,7 +126,7 @@ pub(super) fn hot_tag(voice: &Voice) -> Option<Sentence> {
         masterShare = voice.percent(tag.master.and_then(|master| redis.masters.get(usize::from(master))?.share)),
         of = super::headline::unit(voice)
     ];
-    let lead = if redis.is_weighted() { "groups.hot.traffic" } else { "groups.hot" };
+    let lead = if redis.is_weighted { "groups.hot.traffic" } else { "groups.hot" };
     Some(Sentence::new(voice.message_with(lead, &values), voice.message_with("groups.hot.rest", &values)))
 }
 

@@ -1,7 +1,4 @@
 //! The headline of Redis: the reply to the user's commands, whether key patterns share a slot, or how literal keys are spread.
-//!
-//! *Key patterns* build several Redis keys from each input key, such as `market:BBCA` and `notif:BBCA`; these are called a *pair*, even if
-//! there are more than two. *Literal keys* are hashed as they are.
 
 use alloc::string::ToString;
 
@@ -286,7 +283,7 @@ fn literal_keys(voice: &Voice, balance: Balance) -> Sentence {
 
 /// What a master's share is a share of.
 pub(super) fn unit(voice: &Voice) -> Text {
-    voice.message(if voice.report.redis.is_weighted() { "literal.traffic" } else { "literal.keys" })
+    voice.message(if voice.report.redis.is_weighted { "literal.traffic" } else { "literal.keys" })
 }
 
 /// The small print of the reply in the headline, or a warning that the keys seem to come from only one node.

@@ -1,7 +1,4 @@
 //! The notes of Redis: why keys do not share a slot, why a command needs one, and how to choose a hash tag.
-//!
-//! *Key patterns* build several Redis keys from each input key, such as `market:BBCA` and `notif:BBCA`; these are called a *pair*.
-//! *Literal keys* are hashed as they are.
 
 use alloc::{string::ToString, vec::Vec};
 

@@ -1,7 +1,4 @@
 //! The tables of keys, slots, masters and hash tags in a Redis Cluster.
-//!
-//! *Key patterns* build several Redis keys from each input key, such as `market:BBCA` and `notif:BBCA`; these are called a *pair*, even if
-//! there are more than two. *Literal keys* are hashed as they are. `describing` links a row to the chart element that it describes.
 
 use alloc::{format, vec};
 
@@ -16,18 +13,12 @@ use crate::{
 /// The letters of the key patterns: one pattern each for the scenario's topics A and B, and up to
 /// [`MAX_MORE_PATTERNS`](crate::scenario::MAX_MORE_PATTERNS) more.
 const PATTERN_LETTERS: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
-/// The patterns of topics A and B always exist, so a table without rows still has their columns.
-const MIN_PATTERNS: usize = 2;
 
 /// For each key, the slot and master of each pattern, and the reply to a command that uses them together.
 pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
     let voice = table.voice;
     let redis = &voice.report.redis;
-    let pattern_count = match redis.ids() {
-        Some(ids) => ids.names_each,
-        None => redis.rows.first().map_or(MIN_PATTERNS, |row| row.keys.len()),
-    };
-    let letters = &PATTERN_LETTERS[..pattern_count];
+    let letters = &PATTERN_LETTERS[..redis.table.patterns.len()];
     // `header` is the id of one column's heading, such as "slot A", and `group` that of the heading above them all, such as "slot".
     let column_per_pattern = |id: &'static str, group: &'static str, header: &'static str| {
         letters.iter().map(move |&letter| SaidColumn {
@@ -42,14 +33,11 @@ pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
     columns.extend(column_per_pattern("slot", "table.slot", "table.slotOf"));
     columns.extend(column_per_pattern("master", "table.master", "table.masterOf"));
     columns.push(table.text_column("answer", "table.answer"));
-    let rows = redis.rows.iter().map(|row| {
+    let rows = redis.rows.iter().filter(|row| row.keys.len() == letters.len()).map(|row| {
         let mut cells = vec![Text::key(&row.key).into()];
-        // Beside ids, a Redis key has only its own slot.
-        let keys = || (0..pattern_count).map(|index| row.keys.get(index));
-        cells.extend(keys().map(|key| Cell::index(key.map(|key| key.slot))));
-        cells.extend(keys().map(|key| Cell::index(key.and_then(|key| key.master))));
-        let is_same_slot = row.together;
-        cells.push(if is_same_slot {
+        cells.extend(row.keys.iter().map(|key| Cell::index(Some(key.slot))));
+        cells.extend(row.keys.iter().map(|key| Cell::index(key.master)));
+        cells.push(if row.together {
             // `Piece::LinesUp` is text in the style of a match.
             Piece::LinesUp { on: voice.plain_message("table.ok") }.into()
         } else {
@@ -57,16 +45,15 @@ pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
         });
         Row::new(cells).describing(Pick::Key { id: row.id })
     });
-    let unlisted_rows = redis.more;
-    table.build_truncated("table.redis", columns, rows, unlisted_rows)
+    table.build_truncated("table.redis", columns, rows, redis.more)
 }
 
-/// Each literal key with its hashed part, slot and master.
+/// Each Redis key with its hashed part, slot and master.
 pub(super) fn literal_keys(table: &TableBuilder) -> Table {
     key_slots(table, "table.redis-keys", table.text_column("hashed", "table.hashed"), |key| Text::key(&key.hashed))
 }
 
-/// Each literal key with its new name, slot and master.
+/// Each Redis key with its new name, slot and master.
 pub(super) fn renames(table: &TableBuilder) -> Table {
     let name = |key: &RedisKey| Text::key(&key.name());
     key_slots(table, "table.redis-renames", table.text_column("new-key", "table.newKey"), name)
@@ -80,15 +67,16 @@ fn key_slots(table: &TableBuilder, caption: &'static str, column: SaidColumn, ce
         table.number_column("slot", "table.slot"),
         table.number_column("master", "table.master"),
     ];
-    let rows = redis.rows.iter().filter_map(|row| {
-        // A literal key has just one Redis key: itself.
-        let key = row.keys.first()?;
-        let cells =
-            [Text::key(&row.key).into(), cell(key).into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
-        Some(Row::new(cells).describing(Pick::Key { id: row.id }))
+    let rows = redis.rows.iter().flat_map(|row| {
+        row.keys.iter().zip(&row.typed_keys).map(move |(key, typed)| {
+            let cells =
+                [Text::key(typed).into(), cell(key).into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
+            Row::new(cells).describing(Pick::Key { id: row.id })
+        })
     });
-    let unlisted_rows = redis.more;
-    table.build_truncated(caption, columns, rows, unlisted_rows)
+    // An id that is not listed has several names.
+    let unlisted = redis.ids().map_or(redis.more, |ids| ids.keys.saturating_sub(rows.clone().count() as u32));
+    table.build_truncated(caption, columns, rows, unlisted)
 }
 
 /// Each master's slot ranges and load.

@@ -1,7 +1,7 @@
 //! Links the variables that have the same values into entities.
 
 use alloc::{vec, vec::Vec};
-use core::{cmp::Reverse, ops::Range};
+use core::cmp::Reverse;
 
 use super::{
     super::formats::{could_count_windows, number},
@@ -10,14 +10,14 @@ use super::{
 use crate::{
     cache::{Budget, Resumable},
     order::OrderBy,
-    report::redis::counter::Counter,
 };
 
 /// Only this many stems, those with the most keys, can be linked to. It bounds the work for each value.
 const TARGETS: usize = u64::BITS as usize;
 /// This many consecutive numbers from 1 are a counter, such as a table's primary key.
 const MIN_COUNTER: u32 = 10;
-const COST_PER_VALUE: usize = 2;
+/// Uses are sorted in this many parts, each of which fits the processor's cache and one step of the job.
+const BUCKETS: usize = 256;
 
 /// A variable of all the families whose templates are equal up to it, such as `user:<id>`.
 pub(super) struct Stem {
@@ -26,7 +26,7 @@ pub(super) struct Stem {
     families: u32,
     keys: u32,
     is_time: bool,
-    /// Its bit in [`Links::stems_of_value`], or 0.
+    /// Its bit in a set of targets, or 0.
     bit: u64,
     values: u32,
     values_with_digits: u32,
@@ -96,59 +96,73 @@ impl Stem {
     }
 }
 
+/// One variable of one key.
+#[derive(Clone, Copy)]
+struct Use {
+    /// A hash with 64 bits, so that millions of values do not collide.
+    value: u64,
+    /// Its stem, and later its entity.
+    owner: u16,
+    has_digit: bool,
+}
+
+/// Sorts the uses, and returns those of each value.
+fn by_value(uses: &mut [Use]) -> impl Iterator<Item = &[Use]> {
+    uses.sort_unstable_by_key(|one| (one.value, one.owner));
+    uses.chunk_by(|one, other| one.value == other.value)
+}
+
+fn by_owner(uses: &[Use]) -> impl Iterator<Item = &[Use]> {
+    uses.chunk_by(|one, other| one.owner == other.owner)
+}
+
 #[derive(Default)]
 pub(super) struct Links {
     stems: Vec<Stem>,
     targets: Vec<usize>,
-    values: Counter,
-    /// For each value, the targets that have it.
-    stems_of_value: Vec<u64>,
-    /// Counts the keys by stem and value.
-    uses: Counter,
-    uncompared: Range<usize>,
+    /// By a remainder of their value.
+    uses: Vec<Vec<Use>>,
+    /// The number of buckets that are compared.
+    compared: usize,
     /// Each stem's entity, once all values are compared.
     entity_of: Vec<usize>,
     entities: Vec<Entity>,
-    /// Each group's weight is the number of keys with one value of one entity.
-    totals: Counter,
-    unsummed: Range<usize>,
-}
-
-fn pair(owner: usize, value: u32) -> [u8; 8] {
-    ((owner as u64) << 32 | u64::from(value)).to_le_bytes()
-}
-
-fn unpair(bytes: &[u8]) -> (usize, u32) {
-    let both = u64::from_le_bytes(bytes.try_into().unwrap_or_default());
-    ((both >> 32) as usize, both as u32)
 }
 
 impl Links {
-    pub fn new(mut stems: Vec<Stem>, keys: usize) -> Self {
+    pub fn new(mut stems: Vec<Stem>) -> Self {
         let mut targets: Vec<_> = (0..stems.len()).filter(|stem| !stems[*stem].is_time).collect();
         targets.order_by_key(|stem| Reverse(stems[*stem].keys));
         targets.truncate(TARGETS);
         for (position, stem) in targets.iter().enumerate() {
             stems[*stem].bit = 1 << position;
         }
-        let [values, uses, totals] = [keys; 3].map(Counter::for_keys);
-        Self { stems, targets, values, uses, totals, ..Self::default() }
+        Self { stems, targets, uses: vec![Vec::new(); BUCKETS], ..Self::default() }
     }
 
     pub fn add(&mut self, index: usize, text: &[u8]) {
         let stem = &mut self.stems[index];
-        if stem.is_time {
-            return;
+        if !stem.is_time {
+            stem.bounds = stem.bounds.and_then(|(min, max)| number(text).map(|one| (min.min(one), max.max(one))));
+            let (value, has_digit) = (seahash::hash(text), text.iter().any(u8::is_ascii_digit));
+            self.uses[value as usize % BUCKETS].push(Use { value, owner: index as u16, has_digit });
         }
-        let value = self.values.add(text, 0);
-        if self.uses.add(&pair(index, value), 0) as usize == self.uncompared.end {
-            self.uncompared.end += 1;
-            self.unsummed.end += 1;
-            self.stems_of_value.resize(self.values.groups.len(), 0);
-            self.stems_of_value[value as usize] |= stem.bit;
-            stem.values += 1;
-            stem.values_with_digits += u32::from(text.iter().any(u8::is_ascii_digit));
-            stem.bounds = stem.bounds.zip(number(text)).map(|((min, max), number)| (min.min(number), max.max(number)));
+    }
+
+    /// Counts each value of a bucket for the stems that have it.
+    fn compare(stems: &mut [Stem], bucket: &mut [Use]) {
+        for uses in by_value(bucket) {
+            let targets = by_owner(uses).fold(0, |targets, same| targets | stems[usize::from(same[0].owner)].bit);
+            for same in by_owner(uses) {
+                let stem = &mut stems[usize::from(same[0].owner)];
+                stem.values += 1;
+                stem.values_with_digits += u32::from(same[0].has_digit);
+                let mut others = targets & !stem.bit;
+                while others != 0 {
+                    stem.overlaps[others.trailing_zeros() as usize] += 1;
+                    others &= others - 1;
+                }
+            }
         }
     }
 
@@ -158,29 +172,27 @@ impl Links {
         variables: impl Iterator<Item = &'a mut Variable>,
         budget: &Budget,
     ) -> Resumable<Vec<Entity>> {
-        budget.scan(&mut self.uncompared, COST_PER_VALUE, |range| {
-            for (stem, value) in range.map(|index| unpair(self.uses.name(index as u32))) {
-                let mut others = self.stems_of_value[value as usize] & !self.stems[stem].bit;
-                while others != 0 {
-                    self.stems[stem].overlaps[others.trailing_zeros() as usize] += 1;
-                    others &= others - 1;
-                }
-            }
-        })?;
+        for bucket in self.uses.iter_mut().skip(self.compared) {
+            budget.spend(bucket.len())?;
+            Self::compare(&mut self.stems, bucket);
+            self.compared += 1;
+        }
         if self.entity_of.is_empty() {
             self.link();
         }
-        budget.scan(&mut self.unsummed, COST_PER_VALUE, |range| {
-            for index in range {
-                let ((stem, value), keys) = (unpair(self.uses.name(index as u32)), self.uses.groups[index].keys);
-                let total = self.totals.add(&pair(self.entity_of[stem], value), keys.into());
-                let sum = self.totals.groups[total as usize].weight as u32;
-                let entity = &mut self.entities[self.entity_of[stem]];
-                entity.values += u32::from(sum == keys);
-                entity.shared += u32::from(sum > 1 && sum - keys <= 1);
-                entity.largest = entity.largest.max(sum);
+        while let Some(bucket) = self.uses.last_mut() {
+            budget.spend(bucket.len())?;
+            for one in &mut *bucket {
+                one.owner = self.entity_of[usize::from(one.owner)] as u16;
             }
-        })?;
+            for same in by_value(bucket).flat_map(by_owner) {
+                let entity = &mut self.entities[usize::from(same[0].owner)];
+                entity.values += 1;
+                entity.shared += u32::from(same.len() > 1);
+                entity.largest = entity.largest.max(same.len() as u32);
+            }
+            self.uses.pop();
+        }
         let Self { stems, entity_of, entities, .. } = core::mem::take(self);
         for variable in variables {
             let stem = &stems[variable.entity];

@@ -196,7 +196,7 @@ impl Plan {
             let key = key_at(table, id as usize)?;
             let located = self.profile.locate(&key)?;
             let variables = self.profile.families[located.family].variables.iter().zip(located.holes());
-            let (name, suggested) = (located.split.bare.name.to_vec(), suggestion.find(&key));
+            let (name, suggested) = (located.bare.name.to_vec(), suggestion.find(&key));
             let tag = choose(&key).map(|tag| tag.range);
             Some(Key {
                 id,

@@ -75,7 +75,7 @@ impl Plan {
                 });
             }
             rows[position].families.push(index);
-            rows[position].keys += family.keys;
+            rows[position].keys += self.listed_keys(index);
         }
         rows.order_by_key(|row| (!row.reason.adds_tag() && row.reason != Reason::TooBroad, Reverse(row.keys)));
         let rules = Rules::new(&self.profile);
@@ -104,21 +104,30 @@ impl Plan {
         &self.family(family).example
     }
 
-    /// A family's template, with the tag that it gets or has in braces.
-    pub fn template(&self, index: u16) -> String {
-        let (family, decision) = (self.family(index), &self.decisions[usize::from(index)]);
-        let existing = || {
-            let key = self.profile.locate(&family.example)?;
-            let tag = key.split.bare.tag.clone()?;
+    pub fn listed_keys(&self, family: u16) -> u32 {
+        self.listed_keys[usize::from(family)]
+    }
+
+    /// A family's template, with the tag that its keys have in braces.
+    pub fn typed_template(&self, index: u16) -> String {
+        let family = self.family(index);
+        let tag = self.profile.locate(&family.example).and_then(|key| {
+            let tag = key.bare.tag.clone()?;
             let mut inside = (0..family.template.len()).filter(|at| contains(&tag, &key.range(family, &(*at..at + 1))));
             let start = inside.next()?;
             Some(start..inside.next_back().unwrap_or(start) + 1)
-        };
-        let template = choice::write(
-            family,
-            decision.tag.clone().filter(|_| decision.reason.adds_tag()).or_else(existing).as_ref(),
-        );
-        self.prefix(index).map(|prefix| format!("{{{prefix}}}:")).unwrap_or_default() + &template
+        });
+        choice::write(family, tag.as_ref())
+    }
+
+    /// A family's template, with the tag that it gets or has in braces.
+    pub fn template(&self, index: u16) -> String {
+        let (family, decision) = (self.family(index), &self.decisions[usize::from(index)]);
+        match (self.prefix(index), &decision.tag) {
+            (Some(prefix), _) => format!("{{{prefix}}}:{}", self.typed_template(index)),
+            (None, Some(tag)) if decision.reason.adds_tag() => choice::write(family, Some(tag)),
+            _ => self.typed_template(index),
+        }
     }
 
     /// A family's template without any tag; `None` unless it has an id.
@@ -131,23 +140,6 @@ impl Plan {
     pub fn prefix(&self, index: u16) -> Option<&str> {
         let decision = &self.decisions[usize::from(index)];
         decision.prefix.as_deref().filter(|_| decision.reason.adds_tag())
-    }
-
-    /// What tells a family from another of its row, such as `prefs`.
-    pub fn difference(&self, index: u16, from: u16) -> String {
-        // Commands can link families that have nothing in common.
-        if self.basis != Basis::Names {
-            return self.template(index);
-        }
-        let [own, other] = [index, from].map(|index| choice::write(self.family(index), None));
-        let separates = |sign: char| sign.is_ascii_punctuation() && !"<>".contains(sign);
-        let has_other = |word: &&str| other.split(separates).any(|known| known == *word);
-        // From its first own word to its last, with the separators between them.
-        let [start, end] = [
-            own.split(separates).take_while(has_other).map(|word| word.len() + 1).sum(),
-            own.rsplit(separates).take_while(has_other).map(|word| word.len() + 1).sum(),
-        ];
-        own.get(start..own.len().saturating_sub(end)).unwrap_or(&own).into()
     }
 
     fn alternatives(&self, rules: &Rules, row: &Row, index: u16) -> Option<Vec<Alternative>> {
@@ -168,9 +160,9 @@ impl Plan {
             let range = key.range(family, &tag);
             let noun = Some(family.noun(variable)).filter(|noun| !noun.is_empty());
             Some(Alternative {
-                name: noun.unwrap_or(&key.split.bare.name[range.clone()]).into(),
+                name: noun.unwrap_or(&key.bare.name[range.clone()]).into(),
                 template: choice::entry(&choice::write(family, Some(&tag))),
-                example: key.split.bare.with_tag(range),
+                example: key.bare.with_tag(range),
                 groups: entity.shared,
                 largest: entity.largest,
                 is_chosen: row.reason.adds_tag() && decision.subject == Some(Subject::Entity(variable.entity)),

@@ -41,12 +41,7 @@ impl Key {
     pub fn locate(profile: &Profile, key: &[u8]) -> Option<Self> {
         let located = profile.locate(key)?;
         let lengths = located.holes().map(|hole| hole.len()).collect();
-        Some(Self {
-            hashed: hashed_part(key).into(),
-            family: located.family,
-            name: located.split.bare.name.into(),
-            lengths,
-        })
+        Some(Self { hashed: hashed_part(key).into(), family: located.family, name: located.bare.name.into(), lengths })
     }
 }
 

@@ -40,7 +40,7 @@ impl Profile {
     }
 
     fn has_tag_at(&self, family: &Family, tag: &Range<usize>) -> bool {
-        self.locate(&family.example).is_some_and(|key| key.split.bare.tag == Some(key.range(family, tag)))
+        self.locate(&family.example).is_some_and(|key| key.bare.tag == Some(key.range(family, tag)))
     }
 }
 
