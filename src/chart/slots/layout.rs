@@ -10,10 +10,11 @@ use super::{
 };
 use crate::{
     chart::{geometry::clamp, is_narrow, scene::Font},
-    judge::keys::NEVER_HOT,
     report::{Report, panel::redis::is_about_load, redis::Block},
 };
 
+/// On a phone, up to this many ids keep a row for each key, even if some are then omitted.
+const MAX_IDS_WITH_SLOTS: u32 = 12;
 /// Two lines of text and a thin bar.
 const HEADER_HEIGHT: f64 = 46.0;
 /// One line of text, below the load bars.
@@ -65,7 +66,7 @@ impl<'a> Layout<'a> {
         let is_whole = !by_key.omits_keys(report) && by_key.shown.iter().all(|shown| shown.hidden() == 0);
         let redis = &report.redis;
         // A phone hides the key list, which has the slots of a few typed ids.
-        let needs_slots = is_narrow(size[0]) && redis.input_keys <= NEVER_HOT;
+        let needs_slots = is_narrow(size[0]) && redis.input_keys <= MAX_IDS_WITH_SLOTS;
         let has_only_ids = redis.ids().is_some_and(|ids| ids.count == redis.input_keys && !needs_slots);
         if is_whole || report.settings.literal_keys && !has_only_ids {
             by_key

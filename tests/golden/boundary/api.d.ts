@@ -593,6 +593,13 @@ export interface FamilyPart {
     value: string | null;
 }
 
+export interface FamilyPattern {
+    old: string;
+    new: string;
+    keys: number;
+    row: number | null;
+}
+
 export interface FamilyRow {
     template: string;
     keys: number;
@@ -1467,6 +1474,8 @@ export interface TaggingReport {
     rows: KeyGroup[];
     families: FamilyRow[];
     moreFamilies: number;
+    patterns: FamilyPattern[];
+    morePatterns: number;
     ids?: IdReport;
 }
 
@@ -1659,6 +1668,8 @@ export type PlacementKind = "at" | "random" | "sticky" | "round-robin" | "refuse
 export type PlanAction = "no-count" | "keep-count" | "increase-count" | "create-topic";
 
 export type PlanReason = "best" | "lucky" | "expected" | "headroom" | "joined" | "small-gain" | "small-sample" | "even-spread" | "share-group";
+
+export type Reading = "patterns" | "literal" | "auto";
 
 export type Regression = "key" | "matches" | "skipped" | "load-a" | "load-b" | "consumers" | "idle" | "consumer-load" | "master";
 
