@@ -13,7 +13,6 @@ const SAME = {
   bom: `\ufeff${TEXT}`,
   'utf-16le': utf16(`\ufeff${TEXT}`),
   'utf-16be': utf16(`\ufeff${TEXT}`).swap16(),
-  'utf-16 without a mark': utf16(TEXT),
 };
 
 const WARNED = {
@@ -53,19 +52,10 @@ const AT_FIELD = {
 };
 
 const REFUSED = {
-  empty: ['\n', /^The file is empty/],
-  'trailing comma': [TEXT.replace('"3-10"', '$&,'), /^Line 9: JSON allows no comma after the last item/],
-  'missing comma': [TEXT.replace('"Ours",', '"Ours"'), /^Line 2: JSON needs a comma/],
-  comment: [TEXT.replace('"steps"', '// ours\n$&'), /^Line 3: JSON allows no comments/],
-  'curly quotes': [TEXT.replace('"Ours"', '“Ours”'), /^Line 2: JSON needs straight double quotes/],
-  'single quotes': [TEXT.replaceAll('"', "'"), /^Line 2: JSON needs straight double quotes/],
-  fenced: [['```json', TEXT, '```'].join('\n'), /^Line 1: .* Markdown code fence/],
-  'bare name': [TEXT.replace('"link"', 'link'), /^Line 5: JSON needs a field’s name/],
-  'no-break space': [TEXT.replace('  "steps"', '\u00a0"steps"'), /^Line 3: JSON allows no invisible character/],
-  'line break': [TEXT.replace('many ', 'many\n'), /^Line 6: A JSON text must end on its line/],
-  backslash: [TEXT.replace('Ours', 'C:\\Users'), /^Line 2: In JSON, write a backslash/],
-  cut: [TEXT.slice(0, -2), /^Line 15: A JSON bracket is not closed/],
-  twice: [`${TEXT}\n${TEXT}`, /^Line 17: The JSON has ended/],
+  empty: ['\n', /^This is not valid JSON: Unexpected end/],
+  'trailing comma': [TEXT.replace('"3-10"', '$&,'), /^This is not valid JSON: Unexpected token/],
+  'missing comma': [TEXT.replace('"Ours",', '"Ours"'), /^This is not valid JSON: Expected ','/],
+  'utf-16 without a mark': [utf16(TEXT), /^Line 1: Some bytes are not UTF-8/],
   'no steps': ['[]', /^Field “steps”: A lesson needs a list/],
   'no step': ['{"steps": [null]}', /^Step 1: Write an object/],
   'misspelt question': [withStep({ question: undefined, qestion: '?' }), /mean “question”\?\nStep 2, field “question”/],

@@ -8,9 +8,7 @@ import { checkFile, checkSteps } from '../../www/lesson/check.js';
 import { fromFile, stepOf } from '../../www/lesson/course.js';
 import { STEP_FIELDS } from '../../www/lesson/format.js';
 import { Unreadable, issueText } from '../../www/lesson/issues.js';
-import { jsonIssue } from '../../www/lesson/json.js';
 import { FILES, LESSON, WARNED_AT_FIELD } from '../lesson-files.mjs';
-import { seeded } from '../seeded.mjs';
 import { english, languages } from './lesson-support.mjs';
 
 const { engine } = english;
@@ -33,19 +31,6 @@ for (const { name, bytes, says, isSame, isError = false } of [...FILES, ...WARNE
     if (isSame) assert.deepEqual(JSON.parse(text), LESSON);
     for (const issue of issues) assert.notEqual(issueText(issue, 'id'), issueText(issue, 'en'));
   });
-
-test('after any one edit that breaks the JSON, the named line is at most one above it', () => {
-  const [text, { below, pick }] = [JSON.stringify(LESSON, null, 2), seeded(1)];
-  for (let count = 0; count < 2000; count += 1) {
-    const at = below(text.length);
-    const edited = text.slice(0, at) + pick(['', ...',:"{}[]\\x1']) + text.slice(at + below(2));
-    try {
-      JSON.parse(edited);
-    } catch {
-      assert.ok(jsonIssue(edited).line >= text.slice(0, at).split('\n').length - 1, edited);
-    }
-  }
-});
 
 test('no built-in step has a warning', () => {
   for (const { courses, engine } of languages)

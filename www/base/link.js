@@ -33,13 +33,8 @@ const FORM = 'deflate';
  */
 export async function toFragment(text) {
   if (text.length <= READABLE) return text;
-  try {
-    const packed = PACKED + await pack(new TextEncoder().encode(text));
-    return packed.length < text.length ? packed : text;
-  } catch {
-    // A browser without CompressionStream: long, and as good.
-    return text;
-  }
+  const packed = PACKED + await pack(new TextEncoder().encode(text));
+  return packed.length < text.length ? packed : text;
 }
 
 /**

@@ -6,7 +6,6 @@ import { questionIds } from './answers.js';
 import { readLesson, readStep, withoutNotes } from './format.js';
 import { conditionsOf } from './goals.js';
 import { Unreadable } from './issues.js';
-import { decode, jsonIssue } from './json.js';
 import { taskFrom } from './task.js';
 import { panelsOf } from './values.js';
 
@@ -167,10 +166,15 @@ async function bytesOf(name, headers) {
   return new Uint8Array(await answer.arrayBuffer());
 }
 
+/** The encodings that have a byte order mark other than UTF-8's, by its bytes. @type {Record<string, string>} */
+const MARKS = { '255 254': 'utf-16le', '254 255': 'utf-16be' };
+
 /** The same as `written`, for a file in any encoding that is read. @param {Uint8Array} bytes @param {string} name */
 export function fromFile(bytes, name) {
-  const { text, issues } = decode(bytes);
-  return written(text, name, issues);
+  const text = new TextDecoder(MARKS[`${bytes[0]} ${bytes[1]}`] ?? 'utf-8').decode(bytes);
+  const damage = text.search(/[\0\ufffd]/);
+  const line = text.slice(0, damage).split(/\r\n|\r|\n/).length;
+  return written(text, name, damage < 0 ? [] : [{ code: 'not-utf8', line, isWarning: true }]);
 }
 
 /**
@@ -182,8 +186,8 @@ export function written(text, name, earlier = []) {
   let given;
   try {
     given = JSON.parse(text);
-  } catch {
-    throw new Unreadable([...earlier, jsonIssue(text)]);
+  } catch (error) {
+    throw new Unreadable([...earlier, { code: 'not-json', given: /** @type {Error} */ (error).message }]);
   }
   const { title, steps: values, issues } = readLesson(given);
   const all = [...earlier, ...issues];

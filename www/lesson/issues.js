@@ -42,59 +42,10 @@ const wordsIn = bilingual({
   ],
 
   'not-utf8': [
-    'Some bytes are not UTF-8, and appear as �. Save the file as UTF-8.',
-    'Ada byte yang bukan UTF-8, dan tampil sebagai �. Simpan berkasnya sebagai UTF-8.',
+    'Some bytes are not UTF-8 text. Save the file as UTF-8.',
+    'Ada byte yang bukan teks UTF-8. Simpan berkasnya sebagai UTF-8.',
   ],
-  'json-empty': [
-    'The file is empty. It needs a lesson in JSON.',
-    'Berkasnya kosong. Isinya harus pelajaran dalam JSON.',
-  ],
-  'json-trailing': [
-    'JSON allows no comma after the last item. Remove it.',
-    'JSON tidak mengizinkan koma setelah item terakhir. Hapus komanya.',
-  ],
-  'json-comma': [
-    'JSON needs a comma between items. Add one, or write a quotation mark inside a text as \\".',
-    'JSON perlu koma di antara item. Tambahkan, atau tulis tanda kutip di dalam teks sebagai \\".',
-  ],
-  'json-comment': ['JSON allows no comments. Remove this one.', 'JSON tidak mengizinkan komentar. Hapus komentarnya.'],
-  'json-fence': [
-    'JSON allows no backticks. Remove the Markdown code fence, or use double quotes.',
-    'JSON tidak mengizinkan backtick. Hapus pagar kode Markdown-nya, atau pakai kutip ganda.',
-  ],
-  'json-quotes': [
-    'JSON needs straight double quotes (") around names and texts. Replace the others.',
-    'JSON perlu kutip ganda lurus (") untuk nama dan teks. Ganti tanda kutip lainnya.',
-  ],
-  'json-invisible': [
-    'JSON allows no invisible character here, such as a no-break space. Type the spaces again.',
-    'JSON tidak mengizinkan karakter tak terlihat di sini, misalnya no-break space. Ketik ulang spasinya.',
-  ],
-  'json-name': [
-    'JSON needs a field’s name here. Put it in double quotes.',
-    'JSON perlu nama field di sini. Beri kutip ganda.',
-  ],
-  'json-colon': [
-    'JSON needs a colon after a field’s name. Add one.',
-    'JSON perlu titik dua setelah nama field. Tambahkan.',
-  ],
-  'json-value': [
-    'JSON needs a value here. Write a text in double quotes, a number, a list or an object.',
-    'JSON perlu nilai di sini. Tulis teks dalam kutip ganda, angka, daftar, atau objek.',
-  ],
-  'json-string': [
-    'A JSON text must end on its line. Add the closing ", or write a line break as \\n and a tab as \\t.',
-    'Teks JSON harus selesai di barisnya. Tambahkan " penutup, atau tulis baris baru sebagai \\n dan tab sebagai \\t.',
-  ],
-  'json-escape': ['In JSON, write a backslash as \\\\.', 'Di JSON, tulis backslash sebagai \\\\.'],
-  'json-bracket': [
-    'A JSON bracket is not closed by here. Add the missing ] or }.',
-    'Ada kurung JSON yang belum ditutup sampai di sini. Tambahkan ] atau } yang kurang.',
-  ],
-  'json-extra': [
-    'The JSON has ended before this. Remove the rest, or check the brackets above.',
-    'JSON sudah selesai sebelum ini. Hapus sisanya, atau periksa kurung di atasnya.',
-  ],
+  'not-json': ['This is not valid JSON: {given}', 'Ini bukan JSON yang valid: {given}'],
 
   'no-steps': [
     'A lesson needs a list of at least one step. Add one.',
