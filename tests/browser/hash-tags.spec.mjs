@@ -71,7 +71,7 @@ for (const width of [390, 1280])
       await expect(firstKey(page)).toHaveText('user:{100}:cart');
       expect([await size(), await sideways(page)]).toEqual([before, 0]);
       await page.getByRole('button', { name: 'Family 1 of 2' }).click();
-      await page.getByRole('button', { name: /^user:<id>:cart \+ prefs/ }).press('Enter');
+      await page.getByRole('button', { name: /^user:\{<id>\}:cart \+ user:\{<id>\}:prefs/ }).press('Enter');
       await expect(familyPart(page, '{100}')).toBeFocused();
       await page.keyboard.press('Enter');
       await expect(firstKey(page)).toHaveText('user:100:cart');
@@ -80,7 +80,7 @@ for (const width of [390, 1280])
       await expect(firstKey(page)).toHaveText('user:{100}:cart');
       await page.getByRole('button', { name: 'Details' }).click();
       await axe(page);
-      await page.getByRole('button', { name: 'sess:<id> 20 keys' }).click();
+      await page.getByRole('button', { name: 'sess:<id>', exact: true }).click();
       await familyPart(page, '5000').click();
       await expect(familyPart(page, '{5000}')).toHaveAttribute('aria-pressed', 'true');
     },
@@ -206,9 +206,10 @@ test('the switch follows the typed keys, also after it was set', async ({ page }
   await expect(control).toBeChecked();
 });
 
-test('keys that become equal without their tags show no bytes', async ({ page }) => {
+test('keys that would be equal without their tags keep them', async ({ page }) => {
   await open(page, own('market:{BBCA};notif:{BBCA};market:BBCA;notif:BBCA', '&redis.tags=off'), false);
-  await expect(names(page)).toHaveText(['market:BBCA', 'notif:BBCA', 'market:BBCA', 'notif:BBCA']);
+  await expect(names(page)).toHaveText(['market:{BBCA}', 'notif:{BBCA}', 'market:BBCA', 'notif:BBCA']);
+  await expect(sentence(page)).toContainText('2 keys would get the names of others');
 });
 
 test('a partition that is selected in Mapping leaves the sentence of Redis alone', async ({ page }) => {

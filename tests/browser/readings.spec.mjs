@@ -39,7 +39,7 @@ test('a pasted command keeps the file, and renaming its keys is a what-if', asyn
   await openFile(page, ORDERS, 90);
   await paste(page, 'RENAME a:1 b:1');
   await page.getByRole('switch').click();
-  await expect(page.getByText('What if: the command’s keys are renamed. Migrate')).toBeVisible();
+  await expect(page.getByText('What if: only the command’s keys are renamed, not the listed ones.')).toBeVisible();
   await page.getByRole('tab', { name: 'Load' }).click();
   await expect(page.getByRole('button', { name: 'mine.csv' })).toBeVisible();
   expect((await report(page)).settings.candidates).toContain('region');

@@ -55,6 +55,9 @@ async function check(page, typed, story) {
     expect(slots, `${name} after ${story}`).toEqual(names.map(slotOf));
     return { isId, isTagged };
   });
+  // A key whose new name is taken keeps its own, whatever the switch says. The headline names it.
+  const reason = await page.locator('co-partition').evaluate(({ report }) => report.answer.reason);
+  if (reason === 'colliding-name') return expect(page.getByText(/would overwrite/).first(), story).toBeVisible();
   const tagged = keys.filter(({ isTagged }) => isTagged).length;
   const isLost = (key) => !listed.some(({ name }) => name === key);
   const isRenamed = typed.some(isLost) || keys.some(({ isId, isTagged }) => isId && isTagged);

@@ -47,8 +47,6 @@ pub(super) struct Groups {
     pub without_part: u32,
     /// The number of keys with a hash tag.
     pub tagged: u32,
-    /// The number of keys with a space at either end.
-    pub padded: u32,
     /// The number of groups with several keys.
     pub shared: u32,
     /// The number of their keys.
@@ -122,7 +120,6 @@ impl Groups {
         self.keys += 1;
         let (bare, tag) = (BareKey::new(&key), selector.find_in_row(row, &key));
         self.tagged += u32::from(bare.tag.is_some());
-        self.padded += u32::from(key.starts_with(b" ") || key.ends_with(b" "));
         self.without_part += u32::from(tag.is_none());
         let Tag { range, prefix, kind, family } = tag?;
         let text = prefix.as_ref().map_or(&bare.name[range.clone()], |prefix| prefix.as_bytes());
@@ -226,7 +223,10 @@ impl Rename {
                     let name = self.apply(&key);
                     if (name == key) == (turn < rows.len()) {
                         let index = names.add(&name, 0);
-                        if names.groups[index as usize].keys > 1 && name != key {
+                        // An id's name is assumed, so it overwrites nothing.
+                        let is_of_id =
+                            || matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(&key).is_some());
+                        if names.groups[index as usize].keys > 1 && name != key && !is_of_id() {
                             Arc::make_mut(colliding).insert(key.to_vec());
                         }
                     }
