@@ -25,6 +25,7 @@ use core::fmt::Display;
 
 use crate::{
     key::Format,
+    percent::{AsciiSet, encode},
     redis::recording::Recording,
     report::Origin,
     scenario::{Given, Issue, Scenario, Seen, Table, TopicId, link},
@@ -84,7 +85,8 @@ pub struct Builder {
 impl Builder {
     /// Sets a field. An invalid name or value becomes an [`Issue`] of [`finish`](Self::finish).
     pub fn set(&mut self, field: &str, value: impl Display, origin: Origin) -> &mut Self {
-        let value = value.to_string().replace('%', "%25").replace('&', "%26");
+        const ENCODED: &AsciiSet = &AsciiSet::EMPTY.add(b'%').add(b'&');
+        let value = encode(value.to_string().as_bytes(), ENCODED);
         self.settings.push(Field { name: field.into(), value, origin });
         self
     }
@@ -201,12 +203,14 @@ impl Builder {
         link::read_fields(fields, &given, None)
     }
 
-    /// The placeholder for each topic's records, and the format of binary keys. A link's rejected rows go with its keys.
+    /// The placeholder for each topic's records, and the format of binary keys. A link's rejected rows and damage go with its keys.
     fn fields_of_keys(&self) -> Vec<(String, &'static str)> {
         let topics = (0..).map_while(TopicId::new).zip(&self.keys);
         let sampled = topics.filter(|(_, keys)| keys.seen.is_some());
         let mut fields: Vec<_> = sampled.map(|(id, _)| (format!("{}.seen", id.id()), "*")).collect();
-        fields.extend(self.keys.first().map(|_| ("rejected".into(), "no")));
+        fields.extend(
+            ["rejected", "damaged"].iter().filter(|_| !self.keys.is_empty()).map(|field| ((*field).into(), "no")),
+        );
         if let Some(format) = self.keys.first().and_then(|keys| keys.format) {
             let settings = self.settings();
             let names = settings.topics().map(|(id, _)| format!("{}.format", id.id()));

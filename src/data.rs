@@ -43,8 +43,8 @@ pub mod wasm;
 
 pub use aggregate::{Gatherer, warnings};
 pub use model::{
-    Choice, Code, Column, Doubt, Encoding, Form, HEAD, Note, Options, ROW_LIMIT, SNIFF_LIMIT, SPAN_LIMIT, Separator,
-    Setting, Shape, Sight, UnknownColumn, Warning, WarningKind,
+    Choice, Code, Column, Doubt, Encoding, Form, HEAD, Note, Options, ROW_LIMIT, Repair, SNIFF_LIMIT, SPAN_LIMIT,
+    Separator, Setting, Shape, Sight, UnknownColumn, Warning, WarningKind,
 };
 pub use reading::{ReadColumn, Reading};
 pub use sniff::{look, sniff};
@@ -52,7 +52,7 @@ pub use table::{TABLE_LIMIT, Table};
 pub(crate) use {
     format::{multiline::unfold, values::length as json_length},
     model::names::Meaning,
-    text::{banner::is_certain_banner, comment},
+    text::{banner::is_certain_banner, comment, time::epoch_seconds},
 };
 
 /// A whole input as UTF-8, without its byte order mark.

@@ -1,45 +1,26 @@
 //! Percent-encoding of link values.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{
+    string::{String, ToString},
+    vec::Vec,
+};
 
-use crate::{hash::hex_digit, key::encoded::hex_value};
+pub(crate) use percent_encoding::{AsciiSet, NON_ALPHANUMERIC};
+use percent_encoding::{percent_decode_str, percent_encode};
 
-/// Percent-encoding of all but letters, digits and these signs.
-pub(crate) fn encode(bytes: &[u8], plain: &[u8]) -> String {
-    let mut out = String::with_capacity(bytes.len());
-    for &byte in bytes {
-        if byte.is_ascii_alphanumeric() || plain.contains(&byte) {
-            out.push(byte.into());
-        } else {
-            out.push('%');
-            for digit in [byte >> 4, byte] {
-                out.push(hex_digit(digit).to_ascii_uppercase().into());
-            }
-        }
-    }
-    out
+/// The bytes to encode in a key or a name.
+pub(crate) const PLAIN: &AsciiSet =
+    &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b':').remove(b'/').remove(b'@');
+
+pub(crate) fn encode(bytes: &[u8], encoded: &'static AsciiSet) -> String {
+    percent_encode(bytes, encoded).to_string()
 }
 
-/// A percent sign without two hex digits behind it stands for itself.
+/// A percent sign without two hex digits after it stands for itself.
 pub(crate) fn decode(text: &str) -> Vec<u8> {
-    let mut out = Vec::new();
-    let mut rest = text.as_bytes();
-    while let Some((&byte, after)) = rest.split_first() {
-        rest = after;
-        out.push(match after {
-            [high, low, after @ ..] if byte == b'%' => match (hex_value(*high), hex_value(*low)) {
-                (Some(high), Some(low)) => {
-                    rest = after;
-                    (high << 4) | low
-                }
-                _ => byte,
-            },
-            _ => byte,
-        });
-    }
-    out
+    percent_decode_str(text).collect()
 }
 
 pub(crate) fn decode_text(text: &str) -> String {
-    String::from_utf8_lossy(&decode(text)).into_owned()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }

@@ -20,7 +20,7 @@
 
 #[doc(hidden)]
 pub mod answer;
-mod bytes;
+pub(crate) mod bytes;
 #[doc(hidden)]
 pub mod client;
 #[doc(hidden)]

@@ -6,7 +6,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    percent::encode,
+    percent::{AsciiSet, NON_ALPHANUMERIC, encode},
     report::{Report, report},
     say::{Voice, Words, escape},
     scenario::{Theme, link},
@@ -200,8 +200,7 @@ impl Snippet {
             markup += &state::html(report, states.choice(index), full, options, words, &mut palette);
         }
         Ok(Self {
-            // Liquid and Hugo would read a doubled brace in a key as a template.
-            markup: markup.replace('{', "&#123;") + "</div>\n",
+            markup: without_templates(&markup) + "</div>\n",
             style: style(&palette),
             needs_script: *takes_key || control.is_none() && !matches!(controls.trim(), "" | "none"),
         })
@@ -214,6 +213,11 @@ impl Snippet {
     }
 }
 
+/// Liquid, Hugo and Nunjucks would read a key's opening brace as a template, and Nunjucks a bare `#}` too.
+fn without_templates(markup: &str) -> String {
+    markup.replace('{', "&#123;").replace("#}", "#&#125;")
+}
+
 fn evaluate(text: &str) -> Report {
     let (mut scenario, issues) = link::read(text, None);
     scenario.take_as_given(true);
@@ -221,7 +225,8 @@ fn evaluate(text: &str) -> Report {
 }
 
 fn with_value(link: &str, field: &str, value: &str, words: &Words) -> Result<Report, String> {
-    let state = evaluate(&format!("{link}&{field}={}", encode(value.as_bytes(), b"+")));
+    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'+');
+    let state = evaluate(&format!("{link}&{field}={}", encode(value.as_bytes(), ENCODED)));
     // A key format may reject some keys, and still be what the figure is about.
     let is_taken = [&state.settings.a, &state.settings.b].iter().any(|topic| topic.format.id() == value);
     match Voice::new(&state, words).all().issues.iter().find(|issue| issue.field == field && !is_taken) {

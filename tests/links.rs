@@ -317,7 +317,7 @@ fn the_contract_lists_the_fields_of_the_code() {
     // Only a long list has `redis.typed`.
     let long_list: String = (0..50).map(|id| id.to_string() + ";").collect();
     let typed = format!("v1:redis.keys=auto&redis.typed=user:7&rows={long_list}user:7");
-    for link in golden.chain(known).chain(presets).chain([typed]) {
+    for link in golden.chain(known).chain(presets).chain([typed, "v1:rows=1.0&damaged=decimals".into()]) {
         let canonical = link::write(&link::read(&link, None).0).0;
         let parts = canonical.strip_prefix("v1:").unwrap().split('&').filter(|part| !part.is_empty());
         written.extend(parts.map(|part| part.split_once('=').unwrap().0.to_owned()));

@@ -180,6 +180,9 @@ pub struct Reading {
     /// Do not decode the keys from base64
     #[arg(long, help_heading = "Input")]
     pub no_base64: bool,
+    /// For keys that an export seems to have damaged: `keep` uses them as they are, and `whole` drops the .0 of every id
+    #[arg(long, value_name = "ACTION", value_parser = ["keep", "whole"], hide_possible_values = true, help_heading = "Input")]
+    pub damaged: Option<String>,
     /// Exit with status 2 on any warning, such as ambiguous input or rejected rows
     #[arg(long, help_heading = "Input")]
     pub strict: bool,
@@ -197,6 +200,7 @@ impl Reading {
             ("--no-header", self.no_header),
             ("--base64", self.base64),
             ("--no-base64", self.no_base64),
+            ("--damaged", self.damaged.is_some()),
         ];
         flags.into_iter().filter_map(|(flag, is_passed)| is_passed.then_some(flag))
     }

@@ -21,6 +21,7 @@ use super::{
     },
 };
 use crate::key::Format;
+use crate::{data::model::Repair, scenario::candidates::Damage};
 use crate::{
     key::has_lone_surrogate,
     scenario::{Weight, candidates::ColumnNotes},
@@ -32,6 +33,13 @@ pub use warnings::warnings;
 /// From this many distinct rows on, the start of the input predicts the size of the table.
 const MIN_RESERVED_ROWS: usize = 1 << 18;
 const RESERVE_MARGIN: f64 = 1.02;
+
+/// The column that is examined for damage.
+struct KeyColumn {
+    place: usize,
+    is_text: bool,
+    repair: Option<Repair>,
+}
 
 /// A streaming parser that aggregates a file of keys into distinct rows and sums their [`Weight`]s.
 ///
@@ -53,6 +61,7 @@ const RESERVE_MARGIN: f64 = 1.02;
 #[doc(alias = "aggregator", alias = "parser")]
 pub struct Gatherer {
     decoder: Decoder,
+    key: KeyColumn,
     reader: Reader,
     picker: Picker,
     decodes_longs: bool,
@@ -156,7 +165,12 @@ impl Gatherer {
             shape.header,
             names,
         );
-        Self { decoder: Decoder::new(shape.encoding), reader, picker, decodes_longs: false, size: None, fed: 0 }
+        let key = KeyColumn {
+            place: chosen.iter().position(|column| Some(column) == key).unwrap_or(0),
+            is_text: !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64,
+            repair: shape.coding.repair,
+        };
+        Self { decoder: Decoder::new(shape.encoding), key, reader, picker, decodes_longs: false, size: None, fed: 0 }
     }
 
     /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
@@ -227,14 +241,22 @@ impl Gatherer {
         self.picker.table.counter().finish();
         self.picker.observed.iter_mut().for_each(Partitions::flush);
         self.picker.skip_total();
-        self.picker.table.unread_partition = self.picker.observed.as_mut().and_then(|observed| observed.unread.take());
+        self.picker.table.unread_partition = self.picker.observed.as_mut().and_then(Partitions::first_unread);
         if self.picker.may_be_scan {
             self.picker.table.skip_repeats_of_scan();
         }
-        let (mut table, seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
+        let (mut table, mut seen) = (self.picker.table, self.picker.observed.and_then(Partitions::finish));
         table.column_notes.is_incomplete = table.notes.iter().any(|note| note.code == Code::TableFull);
         table.column_notes.has_rejected_rows = table.rows_unread > 0;
         table.empty_lines = self.reader.empty_lines();
+        match (warnings::damage(&table, self.key.place, self.key.is_text), self.key.repair) {
+            (_, Some(Repair::Keep)) => {}
+            (Some(Damage::Decimals), Some(Repair::Whole)) => {
+                let whole = |id: &[u8], out: &mut Vec<u8>| out.extend(id.strip_suffix(b".0").unwrap_or(id));
+                (table, seen) = (table.map_column(self.key.place, whole), seen.map(|seen| seen.map_column(0, whole)));
+            }
+            (damage, _) => table.column_notes.damage = damage,
+        }
         let (key, format) = match self.picker.binary_key {
             Some(key) if self.decodes_longs && table.has_longs(key) => (key, Format::Long),
             Some(key) if table.find_value(key, 0xed, has_lone_surrogate).is_some() => (key, Format::Hex),

@@ -11,7 +11,7 @@ mod warning;
 pub use diagnostic::{Code, Note};
 pub use encoding::Encoding;
 pub use form::{Form, Separator};
-pub use options::{Options, UnknownColumn};
+pub use options::{Options, Repair, UnknownColumn};
 pub(crate) use schema::{ChangeFormat, Comments, Dialect, JsonPath, KeyCoding, Mark, Row, Style, values};
 pub use schema::{Choice, Column, Doubt, Shape, Sight};
 pub use warning::{Setting, Warning, WarningKind};

@@ -129,6 +129,7 @@ impl Sniffer {
         let Schema { mut coding, mut warnings, .. } =
             schema.filter(|schema| roles.keys == [schema.key]).unwrap_or_default();
         coding.base64 = options.base64.unwrap_or(coding.base64);
+        coding.repair = options.damaged;
         warnings.retain(|warning| match warning.confirm {
             Some(("key", _)) => options.key.is_none(),
             Some(("base64", _)) => options.base64.is_none(),

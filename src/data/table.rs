@@ -291,23 +291,32 @@ impl Table {
     }
 
     /// The same table with one column as the text that [`Format::Long`], or else [`Format::Hex`], serializes to its bytes.
-    pub(super) fn into_format(mut self, column: usize, format: Format) -> Self {
+    pub(super) fn into_format(self, column: usize, format: Format) -> Self {
+        let table = self.map_column(column, |text, out| match text.try_into() {
+            Ok(long) if format == Format::Long => out.extend(i64::from_be_bytes(long).to_string().bytes()),
+            _ => out.extend(text.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)])),
+        });
+        Self { key_format: Some(format), ..table }
+    }
+
+    /// Rewrites the cells of a column. `write` must keep distinct cells distinct.
+    pub(super) fn map_column(mut self, column: usize, write: impl Fn(&[u8], &mut Vec<u8>)) -> Self {
         let mut rows = Counter::default();
         for (cells, weight) in self.iter() {
             let (mut bytes, mut ends) = (Vec::new(), Vec::new());
             for (index, cell) in cells.into_iter().enumerate() {
                 let text = cell.unwrap_or_default();
-                match text.try_into() {
-                    _ if index != column => bytes.extend_from_slice(text),
-                    Ok(long) if format == Format::Long => bytes.extend(i64::from_be_bytes(long).to_string().bytes()),
-                    _ => bytes.extend(text.iter().flat_map(|byte| [hex_digit(byte >> 4), hex_digit(byte & 15)])),
+                if index == column {
+                    write(text, &mut bytes);
+                } else {
+                    bytes.extend_from_slice(text);
                 }
                 ends.push(bytes.len() as u32 | if cell.is_some() { 0 } else { NULL });
             }
             // Distinct rows stay distinct, so each keeps its number.
             rows.add_unindexed(self.key(&mut bytes, &ends).unwrap_or_default(), weight);
         }
-        (self.rows, self.key_format) = (rows, Some(format));
+        self.rows = rows;
         self
     }
 

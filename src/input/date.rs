@@ -2,7 +2,7 @@
 
 use super::{output::Output, pattern::Pattern, text::number};
 use crate::{
-    calendar::day,
+    data::epoch_seconds,
     observed::{Field, Source},
 };
 
@@ -29,8 +29,8 @@ pub fn add_times(dates: &[&str], output: &mut Output) {
 
 /// Seconds since 1970. The time zone is ignored, since only differences are used.
 fn seconds(line: &str) -> Option<u64> {
-    let days = if let Some([year, month, date]) = ISO_DAY.groups(line) {
-        day(number(year)?, number(month)?, number(date)?)?
+    let date = if let Some([year, month, date]) = ISO_DAY.groups(line) {
+        [number(year)?, number(month)?, number(date)?]
     } else {
         // From the end, because the title of `watch` has its command first.
         let words = || line.rsplit([' ', ',']);
@@ -40,11 +40,11 @@ fn seconds(line: &str) -> Option<u64> {
                 .filter(|word| lengths.contains(&word.len()))
                 .find_map(|word| word.parse().ok().filter(|_| !word.starts_with('+')))
         };
-        day(of_length(&[4])?, month as u64 + 1, of_length(&[1, 2])?)?
+        [of_length(&[4])?, month as u64 + 1, of_length(&[1, 2])?]
     };
     let [hours, minutes, seconds, half] = CLOCK.groups(line)?;
     let hours = if half.is_empty() { number(hours)? } else { number(hours)? % 12 + if half == "P" { 12 } else { 0 } };
-    Some(((days * 24 + hours) * 60 + number(minutes)?) * 60 + number(seconds)?)
+    epoch_seconds(date, [hours, number(minutes)?, number(seconds)?])
 }
 
 #[cfg(test)]

@@ -17,6 +17,8 @@ use crate::data::{self, Column, Form, Gatherer, Meaning, SNIFF_LIMIT, Shape, Tab
 
 /// The number of lines and of distinct keys that are examined.
 const EXAMINED: usize = 200;
+/// With fewer lines in the head, more of the input is examined.
+const MIN_ROWS: usize = 8;
 
 const fn is_id_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.')
@@ -68,8 +70,11 @@ impl Sample {
         let unfolded = data::unfold(&start, bytes.len() < HEAD_BYTES);
         let bytes = unfolded.as_deref().unwrap_or(bytes);
         let shape = data::look(bytes);
-        // The rows of a JSON document can start late.
-        let head = bytes.get(..if shape.form.is_json() { SNIFF_LIMIT } else { HEAD_BYTES }).unwrap_or(bytes);
+        // The rows of a JSON document can start late, and a few long rows would have one cut short.
+        let has_long_rows = || memchr::memchr_iter(b'\n', &start).nth(MIN_ROWS).is_none();
+        let head = bytes
+            .get(..if shape.form.is_json() || has_long_rows() { SNIFF_LIMIT } else { HEAD_BYTES })
+            .unwrap_or(bytes);
         let mut gatherer = Gatherer::new(&shape, &shape.proposal());
         gatherer.feed(head);
         Self { shape, table: gatherer.finish(), text: clean::decode(head) }

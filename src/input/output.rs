@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use crate::{
     observed::{Source, SourceKind},
-    percent::encode,
+    percent::{NON_ALPHANUMERIC, encode},
 };
 
 const SOURCES_FIELD: &str = "observed.add=";
@@ -18,7 +18,7 @@ pub struct Output {
 
 impl Output {
     pub fn set(&mut self, field: &str, value: &[u8]) {
-        self.fields.extend(["&", field, "=", &encode(value, b"")]);
+        self.fields.extend(["&", field, "=", &encode(value, NON_ALPHANUMERIC)]);
     }
 
     /// Whether nothing but client configuration was found.

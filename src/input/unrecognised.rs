@@ -133,6 +133,9 @@ const ADMIN_COLUMNS: &[&str] = &[
 /// A line about one partition, such as a list of its keys.
 static ABOUT_PARTITION: Pattern = Pattern::new(r"^\s*(?:[Pp]artition|PARTITION)[ #_-]*\d+\s*(?::|[-=]+>|=)(?:\s|\[|$)");
 
+/// The header of a table with one row for each node of a cluster.
+static BY_NODE: Pattern = Pattern::new(r"(?i)^\s*(?:master|node)s?\s{2,}(?:keys|slots|memory)\b");
+
 /// A line of `INFO`, `CLUSTER INFO` or `CLIENT LIST`, whose fields look like Redis keys.
 static REDIS_INFO: Pattern = Pattern::new(
     r"^(?:# (?:Server|Clients|Memory|Stats|Replication|CPU|Cluster|Errorstats)$|(?:redis|used_memory|cluster|connected|total|instantaneous|master|maxmemory|errorstat)_\w+:\S*$|id=\d+ addr=)",
@@ -180,7 +183,7 @@ pub fn by_signature(lines: &[&str]) -> Option<TextKind> {
     let start = head.get(..4).unwrap_or(head);
     let is_report = mentions(
         start,
-        "Current ACLs for|configs for topic|Configs for topic|cluster_state:|redis_version:|used_memory:|# Keyspace|Current partition replica assignment|Scanning the entire keyspace|Metadata for |Querying brokers for log",
+        "Current ACLs for|configs for topic|Configs for topic|cluster_state:|redis_version:|used_memory:|# Keyspace|Current partition replica assignment|Scanning the entire keyspace|Metadata for |Querying brokers for log|Connecting to node ",
     );
     let is_reassignment = ["\"version\"", "\"partitions\"", "\"replicas\""].iter().all(|name| mentions(head, name));
     let is_bare_header = lines.last().and_then(|line| Header::read(line)).is_some_and(|header| header.is_group());
@@ -191,6 +194,7 @@ pub fn by_signature(lines: &[&str]) -> Option<TextKind> {
         || is_bare_header
         || is_info
         || is_command_log(head)
+        || head.windows(2).any(|two| BY_NODE.is_match(two[0]) && two[1].contains(':'))
         || start.iter().any(is_admin_header))
     .then_some(TextKind::AdminOutput)
 }

@@ -70,6 +70,7 @@ use super::{
 use crate::{
     judge::spread::{self, Spread},
     redis::cluster::Cluster,
+    tone::Tone,
 };
 
 mod assignment;
@@ -328,8 +329,13 @@ impl Diagnosis {
         let case = Case { observations: &observations, context, assignment: Assignment::of(&observations) };
         let (mut findings, checks) = rules::run(&case);
         let selected = observations.topic(&observed.topic).filter(|_| !observed.topic.is_empty());
-        let worst = || findings.iter().find_map(|finding| observations.topic(finding.topic.as_ref()?));
-        let topic = selected.or_else(worst).or(observations.topics.first());
+        let topic_of = |finding: &Finding| observations.topic(finding.topic.as_ref()?);
+        let worst =
+            || findings.iter().filter(|finding| matches!(finding.tone, Tone::Problem | Tone::Risk)).find_map(topic_of);
+        let lag = |topic: &&ObservedTopic| topic.lag.iter().flatten().fold(0_u64, |sum, lag| sum.saturating_add(*lag));
+        let most_behind = || observations.topics.iter().rev().max_by_key(lag).filter(|topic| lag(topic) > 0);
+        let any = || findings.iter().find_map(topic_of).or(observations.topics.first());
+        let topic = selected.or_else(worst).or_else(most_behind).or_else(any);
         for finding in &mut findings {
             follow_up::use_pasted(&case, &observed.sources, topic, finding);
         }

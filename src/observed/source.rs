@@ -8,7 +8,7 @@ use alloc::{
 
 use crate::{
     assignor::Assignor,
-    percent::{decode_text, encode},
+    percent::{PLAIN, decode_text, encode},
 };
 
 mod kind;
@@ -146,7 +146,7 @@ impl Source {
             out += if out.is_empty() { "source+" } else { ";source+" };
             out += source.kind.id();
             for Fact { field, name, values } in &source.facts {
-                for part in [";", field.id(), "+", &encode(name.as_bytes(), b"-._~:/@")] {
+                for part in [";", field.id(), "+", &encode(name.as_bytes(), PLAIN)] {
                     out += part;
                 }
                 for (index, value) in values.iter().enumerate() {

@@ -27,3 +27,8 @@ pub(super) fn integer(text: &[u8]) -> Option<i64> {
         _ => (text == b"0").then_some(0),
     }
 }
+
+/// A finite decimal number as the server's `strtold` reads it, such as `1e3` or `+5`.
+pub(crate) fn float(text: &[u8]) -> Option<f64> {
+    from_utf8(text).ok()?.parse().ok().filter(|number: &f64| number.is_finite())
+}

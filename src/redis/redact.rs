@@ -175,7 +175,7 @@ fn known_arguments(command: &Command, words: &mut [Vec<u8>], keys: &Keys) {
     let first = if is_script || !command.container.is_empty() { 2 } else { 1 };
     for index in first..words.len() {
         let word = &words[index];
-        let is_option = if is_number(word) {
+        let is_option = if word.is_empty() || super::bytes::float(word).is_some() {
             keeps_numbers || word.len() == 1 || is_one_of(&words[index - 1], NUMERIC_KEYWORDS)
         } else {
             is_one_of(word, KEYWORDS) || is_one_of(word, NUMERIC_KEYWORDS)
@@ -219,10 +219,6 @@ fn is_kept_whole(command: &Command) -> bool {
 
 fn is_one_of(word: &[u8], names: &[&str]) -> bool {
     names.iter().any(|name| word.eq_ignore_ascii_case(name.as_bytes()))
-}
-
-fn is_number(word: &[u8]) -> bool {
-    word.iter().all(|byte| byte.is_ascii_digit() || b"-.".contains(byte))
 }
 
 /// Whether a word looks like `user:42` or `{user}.cart`.

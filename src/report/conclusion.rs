@@ -43,7 +43,11 @@ impl Report {
         let has_result = [Answer::MISSING_VALUE, Answer::UNCONFIRMED, Answer::PARTIAL_SAMPLE, Answer::MISSING_DATA]
             .into_iter()
             .all(|request| !answer.is(request));
-        let reason = self.leading_reason(panel).filter(|_| has_result);
+        let reason = self.leading_reason(panel);
+        if reason == Some(Reason::DamagedKeys) && (has_result || answer.is(Answer::PARTIAL_SAMPLE)) {
+            return Answer { tone: Tone::Undecided, reason, is_mismatch: false, ..answer };
+        }
+        let reason = reason.filter(|_| has_result);
         let tone = match answer.tone {
             _ if reason.is_some() && reason == self.problem(panel) => {
                 return Answer { tone: Tone::Problem, reason, is_mismatch: false, ..answer };

@@ -161,6 +161,19 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
     Ok(report)
 }
 
+fn count_padded_keys(Scenario { rows, view, .. }: &Scenario, budget: &Budget) -> Resumable<u32> {
+    static PADDED: Job<(), (core::ops::Range<usize>, u32)> = Job::with_cache_size(1);
+    if !matches!(view.panel, Panel::Load | Panel::Redis) {
+        return Ok(0);
+    }
+    let is_padded = |row: &usize| matches!(rows.cell(*row, 0), Some([b' ', ..] | [.., b' ']));
+    let start = || Ok((0..rows.len(), 0));
+    let done = PADDED.run((rows.cache(), ()), budget, start, |(remaining, count)| {
+        budget.scan(remaining, 1, |range| *count += range.filter(is_padded).count() as u32)
+    })?;
+    Ok(done.1)
+}
+
 /// Whether a panel other than Redis may name a slot: in a trace, or beside the only key and the null key.
 fn may_show_slot(scenario: &Scenario) -> bool {
     scenario.traces_slot() || scenario.rows.len() <= 2
@@ -173,6 +186,7 @@ fn shared_sections(
     mut issues: Vec<Issue>,
 ) -> Resumable<Report> {
     let Context { scenario, placements, options, budget, .. } = context;
+    let padded_keys = count_padded_keys(scenario, budget)?;
     let max_rows = options.max_rows;
     let open_panel = panel::model(scenario.view.panel);
     // The producers of topics A and B, as identified from sampled records.
@@ -219,6 +233,8 @@ fn shared_sections(
         group_doubts: consumers::doubts::Doubts::of(placements, &topics, &load, &consumers)?,
         group_with_headroom: None,
         missing_keys: scenario.missing_rows(),
+        key_damage: scenario.damage(),
+        padded_keys,
         lacks_data: scenario.lacks_imported_data(),
         master_shares_as_typed: Vec::new(),
         #[cfg(feature = "chart")]

@@ -13,6 +13,8 @@ use crate::scenario::TopicId;
 pub enum Reason {
     /// The link could not hold this many keys, on which the result depends.
     MissingKeys(#[serde(skip)] u32),
+    /// An export has changed the keys: it rounded or truncated them, added `.0`, or is not UTF-8.
+    DamagedKeys,
     /// The busiest consumer's share of a stated rate exceeds its stated capacity.
     OverCapacity,
     /// A chosen hash tag would give a key the name of another.

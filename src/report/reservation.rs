@@ -126,7 +126,7 @@ impl Report {
 
     /// Whether topics are co-partitioned, or a consumer is idle, does not depend on the keys.
     pub(super) fn about_missing_keys(&self, panel: Panel) -> Option<Reason> {
-        let keys = self.missing_keys?;
+        self.missing_keys.map(drop).or(self.key_damage.map(drop))?;
         let depends_on_keys = match panel {
             Panel::Load | Panel::Plan | Panel::Lag | Panel::Change => true,
             Panel::Redis => self.redis.command.is_example || self.redis.command.text.is_empty(),
@@ -134,8 +134,13 @@ impl Report {
             Panel::Records => self.records.as_ref().is_some_and(|records| records.resize.is_some()),
             Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Producer => false,
         };
-        let has_result = ![Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&panel::computed_answer(self, panel));
-        (depends_on_keys && has_result).then_some(Reason::MissingKeys(keys))
+        let computed = panel::computed_answer(self, panel);
+        // Damaged keys also get no all-clear for a join, since its chart has their wrong partitions.
+        let is_damaged =
+            self.key_damage.is_some() && (depends_on_keys || panel != Panel::Redis && !computed.is_problem());
+        let missing = self.missing_keys.filter(|_| depends_on_keys).map(Reason::MissingKeys);
+        let has_result = ![Answer::NO_KEYS, Answer::NEEDS_KEYS].contains(&computed);
+        missing.or(is_damaged.then_some(Reason::DamagedKeys)).filter(|_| has_result)
     }
 
     pub(super) fn about_kind_of_join(&self, panel: Panel) -> Option<Reason> {

@@ -101,6 +101,10 @@ impl Voice<'_> {
             // Without the keys, the effect of a fix cannot be computed.
             fixes.iter_mut().for_each(disable_preview);
         }
+        if self.report.answer.reason == Some(report::Reason::DamagedKeys) {
+            // They would be about the wrong partitions.
+            (fixes, advice) = (Vec::new(), None);
+        }
         if let Some(diagnosis) = &self.report.observed {
             for fix in &mut fixes {
                 fix.command = diagnosis.inspection.address.apply(&fix.command);
@@ -328,6 +332,7 @@ impl Voice<'_> {
         let scaled = |sum| self.message_with("assumed.scaledShares", &values![share = self.percent(Some(sum))]);
         let of_panel = (headline_text(self).caveat)(self);
         Text::join([
+            self.count_if_any("groups.padded", if self.report.keys.distinct > 1 { self.report.padded_keys } else { 0 }),
             of_panel,
             producers::versions(self),
             facts::caveats(self),
@@ -337,6 +342,12 @@ impl Voice<'_> {
             self.report.load.shares_scaled_from.map(scaled).unwrap_or_default(),
             assumed::caveat(self),
         ])
+    }
+
+    /// The caveats of pasted cluster output alone, such as a limit that it has passed.
+    #[doc(hidden)]
+    pub fn unread_output(&self) -> Text {
+        cluster_output::caveats(self)
     }
 
     /// One sentence with the assumed values that the result depends on; empty if there are none.

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     report::{self, Reason, Report, fix::group::library_without_assignor, load::traits::Order},
-    scenario::{Join, Panel, TopicId},
+    scenario::{Join, Panel, TopicId, candidates::Damage},
     tone::Tone,
 };
 
@@ -33,6 +33,7 @@ pub(super) fn label(voice: &Voice, reservation: Reason) -> Text {
         Reason::OneTopic(_) => "reserved.oneTopic",
         Reason::OneSlotForAllIds => "reserved.oneSlot",
         Reason::CollidingName => "reserved.collision",
+        Reason::DamagedKeys => "reserved.damaged",
         _ => "reserved.partly",
     })
 }
@@ -41,7 +42,7 @@ pub(super) fn label(voice: &Voice, reservation: Reason) -> Text {
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let (report, plain) = (voice.report, (headline_text(voice).headline)(voice));
     let Some(reservation) = report.leading_reason(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
-    let about_pin = report.settings.pin.map(|_| plain.rest.clone());
+    let about_pin = report.settings.pin.filter(|_| reservation != Reason::DamagedKeys).map(|_| plain.rest.clone());
     let counts = plain.counts.clone();
     let (lead, rest) = explain(voice, reservation, plain);
     Sentence { counts, lead, rest: about_pin.unwrap_or(rest) }
@@ -60,6 +61,7 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::MissingKeys(keys) => {
             (voice.message_with("reserved.missing.lead", &values![n = keys]), voice.message("reserved.missing.rest"))
         }
+        Reason::DamagedKeys => damaged_keys(voice),
         Reason::NotNeeded if report.settings.join == Join::Global => {
             both("reserved.global.lead", "reserved.notNeeded.rest")
         }
@@ -178,6 +180,16 @@ fn collision(voice: &Voice) -> Option<(Text, Text)> {
     let [key, name] = rename.first_collision()?.map(|name| voice.short_key(Some(&report::label(&name))));
     let rest = voice.message_with("groups.collisions.rest", &values![key = key, name = name]);
     Some((voice.count_if_any("groups.collisions", rename.collisions()), rest))
+}
+
+fn damaged_keys(voice: &Voice) -> (Text, Text) {
+    let lead = match voice.report.key_damage.unwrap_or_default() {
+        Damage::Rounded => "reserved.damaged.rounded",
+        Damage::Truncated => "reserved.damaged.truncated",
+        Damage::Decimals => "reserved.damaged.decimals",
+        Damage::NotText => "reserved.damaged.notText",
+    };
+    (voice.message(lead), voice.message("reserved.damaged.rest"))
 }
 
 fn missing_assignor(voice: &Voice) -> (Text, Text) {

@@ -2,17 +2,15 @@
 
 use alloc::{format, string::String};
 
+use jiff::{Timestamp, tz::Offset};
+
 use super::Words;
-use crate::calendar::date;
 
 /// Formats milliseconds since the Unix epoch, truncated to the minute: `2026-03-03 14:13`. An earlier time gives the epoch.
 pub(crate) fn minute(epoch_milliseconds: f64) -> String {
-    const MILLISECONDS_PER_MINUTE: f64 = 60_000.0;
-    const MINUTES_PER_DAY: u64 = 24 * 60;
-    let epoch_minutes = (epoch_milliseconds / MILLISECONDS_PER_MINUTE) as u64;
-    let (days, minute_of_day) = (epoch_minutes / MINUTES_PER_DAY, epoch_minutes % MINUTES_PER_DAY);
-    let (year, month, day) = date(days);
-    format!("{year}-{month:02}-{day:02} {:02}:{:02}", minute_of_day / 60, minute_of_day % 60)
+    let time = Timestamp::from_millisecond(epoch_milliseconds.max(0.0) as i64).unwrap_or(Timestamp::MAX);
+    let time = Offset::UTC.to_datetime(time);
+    format!("{}-{:02}-{:02} {:02}:{:02}", time.year(), time.month(), time.day(), time.hour(), time.minute())
 }
 
 /// When something happened that a sample only brackets: "between … and … UTC". Without an upper bound, "at … UTC or later".

@@ -6,6 +6,7 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 
 use super::{Scenario, Table, TopicId};
 use crate::cache::{Budget, Job};
+use crate::choice::choice;
 
 /// The candidates besides the table that holds them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,6 +28,18 @@ pub(crate) struct ColumnNotes {
     pub is_incomplete: bool,
     /// Rows were rejected for any reason.
     pub has_rejected_rows: bool,
+    pub damage: Option<Damage>,
+}
+
+choice! {
+    /// How an export has changed the keys, so that their hashes are not those of the producer's.
+    pub(crate) enum Damage {
+        Rounded = "rounded",
+        Truncated = "truncated",
+        /// Every id ends in `.0`.
+        Decimals = "decimals",
+        NotText = "not-text",
+    }
 }
 
 impl ColumnNotes {
@@ -40,17 +53,19 @@ impl ColumnNotes {
         let byte = u8::from(self.is_guess)
             | u8::from(self.is_not_id) << 1
             | u8::from(self.is_incomplete) << 2
-            | u8::from(self.has_rejected_rows) << 3;
+            | u8::from(self.has_rejected_rows) << 3
+            | self.damage.map_or(0, |damage| damage as u8 + 1) << 4;
         (byte != 0).then_some(byte)
     }
 
     /// `None` if it is no encoding of any notes.
     pub fn from_byte(byte: u8) -> Option<Self> {
-        (1..16).contains(&byte).then_some(Self {
+        (1..(Damage::ALL.len() as u8 + 1) << 4).contains(&byte).then(|| Self {
             is_guess: byte & 1 != 0,
             is_not_id: byte & 2 != 0,
             is_incomplete: byte & 4 != 0,
             has_rejected_rows: byte & 8 != 0,
+            damage: usize::from(byte >> 4).checked_sub(1).map(|index| Damage::ALL[index]),
         })
     }
 }
@@ -107,6 +122,18 @@ impl Scenario {
         // Candidate columns come straight from the reader, and each has its own rejected rows.
         let is_linked = self.input.has_rejected_rows && self.drawn.is_none() && keys.others.tables.is_empty();
         is_linked || keys.notes.has_rejected_rows
+    }
+
+    /// How the keys are known to be damaged. The link field `damaged` keeps that once they are edited or shared.
+    pub(crate) fn damage(&self) -> Option<Damage> {
+        let keys = self.literal_data();
+        keys.notes.damage.or(self.input.damage.filter(|_| self.drawn.is_none() && keys.others.tables.is_empty()))
+    }
+
+    /// Whether an export has changed the keys, so that no result about them holds.
+    #[doc(hidden)]
+    pub fn has_damaged_keys(&self) -> bool {
+        self.damage().is_some()
     }
 
     /// Makes the candidate that topic A names the scenario's data, and every topic's key.

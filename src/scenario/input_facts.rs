@@ -1,6 +1,6 @@
 //! What a scenario knows about its data, besides the rows.
 
-use super::{Scenario, description::Description, link::Imported};
+use super::{Scenario, candidates::Damage, description::Description, link::Imported};
 
 /// Where a scenario's data came from, and what it lacks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -9,6 +9,8 @@ pub struct InputFacts {
     pub(super) description: Description,
     /// The link field `rejected`. Read it with [`Scenario::has_rejected_rows`].
     pub(super) has_rejected_rows: bool,
+    /// The link field `damaged`. Read it with [`Scenario::damage`].
+    pub(super) damage: Option<Damage>,
     /// The link field `data`. Read it with [`Scenario::missing_rows`].
     pub(super) missing_rows: Option<u32>,
     pub(super) imported: Imported,

@@ -51,7 +51,7 @@ use alloc::{
 use super::{Given, Issue, Scenario, Seen, Setting, Table, issue, layout, preset, rows};
 use crate::{
     cache::{Budget, Cache, Resumable},
-    percent::{decode_text, encode},
+    percent::{AsciiSet, PLAIN, decode_text, encode},
 };
 use field::read_field;
 use table::{check_columns, read_rows, write_rows};
@@ -91,12 +91,10 @@ pub const MAX_TEXT: usize = 8_000;
 /// Stands before the number of places in which records were seen, where those are too many for the link and come beside it.
 const BESIDE: char = '*';
 
-/// Signs that stay as they are beside letters and digits: unreserved ones, and those that separate nothing here.
-const PLAIN: &[u8] = b"-._~:/@";
 /// The same for patterns, where `<key>` should stay readable.
-const PATTERN: &[u8] = b"-._~:/@<>{}";
+const PATTERN: &AsciiSet = &PLAIN.remove(b'<').remove(b'>').remove(b'{').remove(b'}');
 /// And for layouts, which have these signs between their parts.
-const LAYOUT: &[u8] = b"-._~:/@,>";
+const LAYOUT: &AsciiSet = &PLAIN.remove(b',').remove(b'>');
 
 /// Parses a link into a scenario, with an [`Issue`] for each value that was corrected or skipped.
 ///
@@ -229,7 +227,7 @@ fn try_read_fields<'a>(
         scenario.data = Rc::new(read_rows("rows", columns, rows, &mut issues));
     } else if let Some(count) = absent {
         issue::record(&mut issues, "rows", "rows-not-in-link", count, "");
-        scenario.input.has_rejected_rows = false;
+        (scenario.input.has_rejected_rows, scenario.input.damage) = (false, None);
         scenario.input.missing_rows = count.parse().ok();
         // The key column stays, for the file that has the rows.
         if let (true, [key]) = (scenario.is_own, &scenario.a.keyed.columns[..]) {

@@ -47,7 +47,7 @@ pub(crate) fn html(link: &str, full: &str, words: &Words) -> Result<String, Stri
         states.opening("cp-card cp-play", Options::default(), words),
         style(&palette),
         one_rule_per_line(include_str!("playground.css")),
-        content.replace('{', "&#123;"),
+        super::without_templates(&content),
     ))
 }
 

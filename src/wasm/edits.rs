@@ -22,6 +22,7 @@ pub fn join_keys(first: &[u8], second: &[u8]) -> Vec<u8> {
     }
     let mut joined = joined.distinct();
     joined.notes.has_rejected_rows = tables.iter().any(|table| table.notes.has_rejected_rows);
+    joined.notes.damage = tables.iter().find_map(|table| table.notes.damage);
     joined.to_bytes()
 }
 

@@ -141,14 +141,24 @@ test("a damaged file is explained, and replaces the keys only with what could be
   }
 });
 
+test("a file's name stays after a reload", async ({ page }) => {
+  await open(page, "v1:panel=load");
+  await give(page, "cities.csv", Buffer.from("key,count\nmedan,3\nbandung,1\n"));
+  await expect.poll(() => page.evaluate(() => history.state?.copartition)).toBeTruthy();
+  await page.reload();
+  await expect(page.locator(".source")).toHaveText("cities.csv: open it again to choose another column");
+});
+
 test("a .gz and a workbook are opened, and what keeps one shut is said", async ({ page }) => {
   await open(page, "v1:panel=load");
   const issue = page.locator(".inputwarnings .failure");
   const two = Buffer.concat(["key,count\nmedan,3\n", "bandung,1\n"].map((text) => gzipSync(text)));
-  await give(page, "keys.csv.gz", two);
+  await give(page, "keys.csv.gz", gzipSync("key,count\nmedan,3\nbandung,1\n"));
   await expect(said(page)).toHaveText("CSV: key key, weight count, 2 rows");
-  await give(page, "broken.csv.gz", two.subarray(0, 20));
-  await expect(issue).toContainText("This file is damaged or incomplete");
+  for (const bytes of [two, two.subarray(0, 20)]) {
+    await give(page, `${bytes.length}.csv.gz`, bytes);
+    await expect(issue).toContainText("is damaged, or is several files joined into one");
+  }
   await expect(page.locator(".keylist li")).toHaveCount(2);
   const book = (name) => readFileSync(new URL(`../fixtures/data/workbooks/${name}`, import.meta.url));
   await give(page, "orders.xlsx", book("orders.xlsx"));

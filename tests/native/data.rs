@@ -369,12 +369,8 @@ fn marks_and_utf_16_are_taken_for_what_they_are() {
         let cut = &file[..file.len() - 1];
         check(cut, COMMA, &["kopi\u{1f600}=1", "é=2"], &["cut-character@[4]"]);
     }
-    for (unit, encoding) in
-        [(u16::to_le_bytes as fn(u16) -> _, Encoding::Utf16LeUnmarked), (u16::to_be_bytes, Encoding::Utf16BeUnmarked)]
-    {
-        let file = &utf16(text, unit)[2..];
-        assert_eq!(look(file).encoding, encoding);
-        check(file, COMMA, &["kopi\u{1f600}=1", "é=2"], &[]);
+    for unit in [u16::to_le_bytes, u16::to_be_bytes] {
+        assert_eq!(look(&utf16(text, unit)[2..]).form, Form::Binary);
     }
     let mut lone = utf16("a\nb", u16::to_le_bytes);
     lone.extend(0xd83d_u16.to_le_bytes());
@@ -528,7 +524,7 @@ fn the_answers_for_the_module_are_those_of_the_code() {
         b"[\"a\", \"b\", [1, 2], 1e400]",
         b"+----+-----+\n| key|count|\n+----+-----+\n|BBCA|   24|\n|null|    5|\n+----+-----+\nonly showing top 2 rows\n",
         &utf16("key,count\r\nkopi\u{1f600},1\r\n", u16::to_le_bytes),
-        &utf16("key,count\r\nkopi\u{1f600},1\r\n", u16::to_be_bytes)[2..],
+        &utf16("key,count\r\nkopi\u{1f600},1\r\n", u16::to_be_bytes),
     ];
     let latin1 = |bytes: &[u8]| bytes.iter().map(|&byte| char::from(byte)).collect::<String>();
     let json = |text: &str| serde_json::from_str::<Value>(text).unwrap();

@@ -131,5 +131,7 @@ export function encodeValue(text) {
 
 /** The link field that says that the keys lack rejected rows. */
 export const REJECTED = 'rejected';
+/** The fields that say what is wrong with the keys of a file, and go with them. */
+export const KEY_FAULTS = [REJECTED, 'damaged'];
 /** The link fields that describe keys on top of the literal ones. */
 export const DESCRIPTION = ['patterns', 'shares'];

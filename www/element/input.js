@@ -96,6 +96,8 @@ export function inputActions(controller, send) {
     decide: (input) => decide(situation(), input),
     take,
     replacing,
+    /** Shows a message in the notice. @param {string} id @param {Record<string, string>} values */
+    notifyOf: (id, values) => void (controller.notice = session.words?.text(id, values) ?? ''),
     /** Marks what is about to be pasted into a text field as imported. @param {import('../base/imported.js').Kind} kind */
     markImported: (kind) => store.dispatch({ type: 'mark', kind }),
     /** Lets one of an example's keys survive the others, because the user typed it. @param {Input} input */

@@ -162,7 +162,7 @@ export class Store {
   /** What the link cannot hold; the same bytes as long as the keys are the same. @param {Report} report @param {View | null} view @returns {Beside | null} */
   beside(report, view) {
     this.secureKeys(report, view);
-    const { data, drafts } = this.scenario;
+    const { data, drafts, fileName } = this.scenario;
     const rows = report.linkComplete ? null : data.rows;
     const isOmitted = (/** @type {string} */ field) =>
       report.issues.some((issue) => issue.field === field && issue.code === 'not-in-link');
@@ -170,6 +170,6 @@ export class Store {
     const texts = drafts
       .filter(([field]) => isOmitted(field))
       .map(([field, text]) => [field, field === COMMAND ? report.redis.command.text : text]);
-    return rows === null && texts.length === 0 ? null : { rows, texts };
+    return rows === null && texts.length === 0 && !fileName ? null : { rows, texts, ...(fileName && { fileName }) };
   }
 }

@@ -1,6 +1,6 @@
 // Gives the scenario the keys or records of an import.
 
-import { REJECTED, bytesOf, hasField } from '../base/fields.js';
+import { DESCRIPTION, REJECTED, bytesOf, hasField } from '../base/fields.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
 import { classify, enterAll } from './enter.js';
 import { FEW } from './listing.js';
@@ -27,6 +27,7 @@ function classified({ name, isRedis, extra, shape: { columns, header, proposal }
   const [isWeighted, isGuessed] = [typeof proposal.weight === 'number', table.isKeyGuessed && !counted];
   const facts = {
     isFile: name !== '',
+    fileName: name,
     isScan: isRedis,
     isAsTyped: isRedis,
     isLong: table.rowsRead > FEW,
@@ -116,6 +117,27 @@ export function applyTable(actions, next, bytes, hasCandidates) {
     );
     Object.assign(next, { joined, hadRejected, key, previous, fingerprint: undefined });
     if (topic) assignRecords(actions, next, topic);
+  });
+}
+
+/** The names of a topic that neither the user nor output has named. */
+const UNNAMED = ['my-topic', 'market-updates'];
+
+/**
+ * Adds cluster output. If another topic then takes the place of a named one, the keys and rates of that one go.
+ * @param {Actions} actions @param {() => void} add
+ */
+export function addOutput(actions, add) {
+  const { settings, keys, link, evidence } = actions.current().report;
+  const fields = [...DESCRIPTION, 'rate', 'capacity'];
+  actions.asOneStep(() => {
+    add();
+    const isTakenOver =
+      !UNNAMED.includes(settings.a.name) && actions.current().report.settings.a.name !== settings.a.name;
+    if (!isTakenOver || evidence.a || (keys.distinct === 0 && !hasField(link, fields))) return;
+    actions.send({ type: 'type', keys: '' }, 'rows');
+    for (const field of fields) actions.send({ type: 'unset', field }, field);
+    actions.notifyOf('page.otherTopic', { topic: settings.a.name });
   });
 }
 

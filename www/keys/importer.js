@@ -3,7 +3,15 @@
 import { fieldsOf, hasField, valueOf } from '../base/fields.js';
 import { CandidateColumns, selectCandidate } from './candidates.js';
 import { placeOf } from './columns.js';
-import { applyDescribing, applyLines, applyTable, assignRecords, assignToNewTopic, topicsIn } from './import-apply.js';
+import {
+  addOutput,
+  applyDescribing,
+  applyLines,
+  applyTable,
+  assignRecords,
+  assignToNewTopic,
+  topicsIn,
+} from './import-apply.js';
 import {
   combined,
   inContext,
@@ -120,14 +128,12 @@ export class Importer {
       }
       if (found.recording && !isCommand && (await this.#addRecording(blob, found.recording, signal))) return;
       if (OUTPUT.includes(found.kind)) {
-        const add = () =>
-          this.#actions.send(
-            { type: 'paste-output', text: found.value, clientIds: found.clientIds, isTyped: wasTyped },
-            'link',
-          );
+        const isRedisCommand = found.kind === 'redis-command';
+        const change = { text: found.value, clientIds: found.clientIds, isTyped: wasTyped, isCommand: isRedisCommand };
+        const add = () => this.#actions.send({ type: 'paste-output', ...change }, 'link');
         // Output ends an example, even one whose keys were edited.
-        if (this.#actions.isExample() && found.kind !== 'redis-command') this.#actions.replacing(add);
-        else add();
+        if (this.#actions.isExample() && !isRedisCommand) this.#actions.replacing(add);
+        else addOutput(this.#actions, add);
         // A command leaves a file's keys, and so its name and columns.
         this.#import = found.kind === 'redis-command' && earlier?.table?.rowsRead ? earlier : null;
         return;
@@ -144,7 +150,9 @@ export class Importer {
       const read = await this.#read(next, signal);
       const { shape, table } = read;
       if (earlier?.topic && earlier.table?.seen && canCombine(earlier, next)) next.earlier = earlier;
-      const isPlain = isText && !table.seen && !table.keyFormat && found.extracted === undefined;
+      // Only a table carries the note that its keys are damaged.
+      const isDamaged = table.warnings.some(({ confirm }) => confirm.some((setting) => 'damaged' in setting));
+      const isPlain = isText && !isDamaged && !table.seen && !table.keyFormat && found.extracted === undefined;
       const isOverruled = isPlain && overrulesReader(text, shape, table);
       if (!isOverruled && !(isPlain && isTyped(text, shape, table))) return this.#apply(read, signal);
       applyLines(this.#actions, read, text);

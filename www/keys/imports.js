@@ -132,5 +132,10 @@ export class Imports {
   update(now) {
     this.#now = now;
     this.#status?.update(now);
+    // After a reload or an undo, the file's bytes are gone.
+    const { fileName } = now.state.scenario;
+    if (this.importer?.current) return;
+    const text = fileName && now.words.text('page.reopenFile', { name: fileName });
+    patch(this.source, text ? [el('span', { class: 'earlier-file', title: text }, text)] : []);
   }
 }

@@ -13,6 +13,7 @@ import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/re
  * @property {string} [weight] a column, or `none`
  * @property {string} [partition] a column, or `none`
  * @property {boolean | string} [base64]
+ * @property {'keep' | 'whole'} [damaged] what to do with keys that an export has changed
  */
 
 /** @typedef {{name: string, examples: string[], isNumber: boolean, isWeight: boolean}} Column */

@@ -7,7 +7,7 @@ import { isAlone, load } from '../base/files.js';
  * @typedef {object} Inside
  * @property {Blob} blob
  * @property {string} [sheet] the name of the workbook's sheet; empty where it has no other
- * @property {'damaged' | 'locked' | 'too-large'} [fault] why it stays as it is
+ * @property {'gzip' | 'damaged' | 'locked' | 'too-large'} [fault] why it stays as it is
  */
 
 /** How packed files begin; a workbook with a password is packed as older ones are. */
@@ -20,31 +20,12 @@ export async function unpack(blob, signal) {
   // A page of one file fetches nothing; the reader says what to do with a workbook.
   if (!begins(GZIP)) return !isAlone() && (begins(ZIP) || begins(OLD)) ? sheetOf(blob) : { blob };
   try {
-    // Browsers unpack no more than the first of several files that were put together.
-    return { blob: await gunzip([blob], signal).catch(async () => gunzip(await members(blob), signal)) };
+    return { blob: await new Response(blob.stream().pipeThrough(new DecompressionStream('gzip'), { signal })).blob() };
   } catch {
     signal?.throwIfAborted();
-    return { blob, fault: 'damaged' };
+    // A browser also refuses a file of several members.
+    return { blob, fault: 'gzip' };
   }
-}
-
-/** @param {Blob[]} parts @param {AbortSignal} [signal] */
-async function gunzip(parts, signal) {
-  const texts = [];
-  for (const part of parts) texts.push(await new Response(part.stream().pipeThrough(new DecompressionStream('gzip'), { signal })).blob());
-  return new Blob(texts);
-}
-
-/** The files that were put together in a .gz: ten bytes with so few possible values begin each that they come nowhere else. @param {Blob} blob */
-async function members(blob) {
-  const bytes = new Uint8Array(await blob.arrayBuffer());
-  /** @type {number[]} */
-  const starts = [];
-  for (let at = 0; at >= 0; at = bytes.indexOf(GZIP[0], at + 1)) {
-    const [, second, way, flags, , , , , effort, system] = bytes.subarray(at, at + 10);
-    if (second === GZIP[1] && way === 8 && flags < 32 && [0, 2, 4].includes(effort) && (system < 14 || system === 255)) starts.push(at);
-  }
-  return starts.map((start, at) => blob.slice(start, starts[at + 1]));
 }
 
 /** Imported only for a workbook: after a first `serve`, the module is still being compiled. */

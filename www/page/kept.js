@@ -56,7 +56,7 @@ export class Kept {
   /** The id of data, the same for the same. @param {Beside} beside */
   idOf(beside) {
     for (const [id, other] of this.#there)
-      if (other.rows === beside.rows && String(other.texts) === String(beside.texts)) return id;
+      if (other.rows === beside.rows && other.fileName === beside.fileName && String(other.texts) === String(beside.texts)) return id;
     const id = newId();
     this.#hold(id, beside);
     return id;
@@ -83,7 +83,7 @@ export class Kept {
     const beside = this.#there.get(id);
     if (!beside || (beside.rows?.length ?? 0) + String(beside.texts).length > MOST) return false;
     try {
-      return put(id, JSON.stringify({ rows: beside.rows && (await pack(beside.rows)), texts: beside.texts }), spared);
+      return put(id, JSON.stringify({ ...beside, rows: beside.rows && (await pack(beside.rows)) }), spared);
     } catch {
       // The browser cannot compress.
       return false;
@@ -95,10 +95,10 @@ export class Kept {
     const there = this.#there.get(id);
     if (there) return there;
     try {
-      const { rows, texts } = JSON.parse(read(id) ?? '');
+      const { rows, texts, fileName } = JSON.parse(read(id) ?? '');
       const unpacked = rows === null ? null : await unpack(rows, MOST, PIECE);
       if (unpacked && unpacked.end !== 'whole') return null;
-      const beside = { rows: unpacked && unpacked.bytes, texts };
+      const beside = { rows: unpacked && unpacked.bytes, texts, fileName };
       this.#hold(id, beside);
       return beside;
     } catch {

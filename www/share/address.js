@@ -5,7 +5,7 @@ import { splitLink } from '../base/fields.js';
 /** What an attribute may not hold as it is; site generators read braces as templates. @type {Record<string, string>} */
 const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '{': '&#123;' };
 /** @param {string} text */
-const html = (text) => text.replace(/[&<>"{]/g, (character) => ENTITIES[character]);
+const html = (text) => text.replace(/[&<>"{]/g, (character) => ENTITIES[character]).replaceAll('#}', '#&#125;');
 
 /** @typedef {import('./embed-idea.js').Attributes} Attributes */
 

@@ -1,6 +1,6 @@
 // Applies input to a scenario, as `decide` has decided.
 
-import { DESCRIPTION, REJECTED, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
+import { DESCRIPTION, KEY_FAULTS, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { withNewData, withoutImportedKeys } from './imported.js';
 import { owned } from './own.js';
@@ -11,6 +11,13 @@ import * as scenarios from './scenario.js';
 /** @typedef {import('./decide.js').Input} Input */
 
 const { linkOf, withFields, withLinkText } = scenarios;
+
+/** A salt was tried on other keys, and would hide the hot ones of real data. @param {Scenario} scenario */
+export const withoutSalts = (scenario) =>
+  scenarios.without(
+    scenario,
+    topicsIn(linkOf(scenario)).map((id) => `${id}.salt`),
+  );
 
 /** Removes what belongs to the old keys, and sets what the new ones state. @param {Scenario} scenario @param {Input} input @returns {Scenario} */
 function replaced(scenario, { kind, column = '', format = '', counted }) {
@@ -51,7 +58,8 @@ export function withInput(scenario, { input, decision, keys, few = [] }) {
   if (effect === 'replace') next = replaced(next, input);
   if (effect === 'replace' && !input.isImported) next = withoutImportedKeys(next);
   next = withNewData(next, input.isImported ? 'keys' : undefined);
-  if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, [REJECTED]);
+  if (effect === 'replace' || (isReread && !hadRejected)) next = scenarios.without(next, KEY_FAULTS);
+  if ((isFile || input.isLong || kind === 'records') && !isReread) next = withoutSalts(next);
   if (keys) next = scenarios.withKeys(next, keys);
   next = effect.startsWith('replace') ? withoutStripping(next) : withTypedBraces(next, bytes ?? line);
   // The switch now renames the scan, and with it the command.
@@ -60,6 +68,7 @@ export function withInput(scenario, { input, decision, keys, few = [] }) {
     next = { ...withFields(asTyped, [['redis.tags', 'on']]), untaggedCommand: undefined };
   }
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
+  if (input.fileName) next = { ...next, fileName: input.fileName };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };
   if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));
   if (reading) next = withFields(next, [[READING, reading]]);

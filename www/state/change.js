@@ -1,7 +1,7 @@
 // What each of the user's actions does to a scenario.
 
-import { REJECTED, fieldNames, hasField, valueOf } from '../base/fields.js';
-import { withInput } from './apply.js';
+import { KEY_FAULTS, fieldNames, hasField, valueOf } from '../base/fields.js';
+import { withInput, withoutSalts } from './apply.js';
 import { withNewData } from './imported.js';
 import { blank, owned } from './own.js';
 import { withTypedBraces } from './reading.js';
@@ -21,7 +21,7 @@ import * as scenarios from './scenario.js';
  *   | {type: 'amend', keys: Uint8Array}
  *   | {type: 'describe', text: string, keys: Uint8Array | null}
  *   | {type: 'type', keys: Uint8Array | string}
- *   | {type: 'paste-output', text: string, clientIds?: string, isTyped?: boolean}
+ *   | {type: 'paste-output', text: string, clientIds?: string, isTyped?: boolean, isCommand?: boolean}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
  * `untagged` is the Redis command that the hash-tag switch has rewritten into `text`.
@@ -91,7 +91,7 @@ export function changed(scenario, change) {
     case 'describe':
       return describe(scenario, change);
     case 'type': {
-      const next = scenarios.without(scenarios.withoutRecords(withNewData(scenario)), [REJECTED]);
+      const next = scenarios.without(scenarios.withoutRecords(withNewData(scenario)), KEY_FAULTS);
       return marked(withTypedBraces(scenarios.withKeys(next, change.keys), change.keys), ['rows']);
     }
     case 'paste-output': {
@@ -100,7 +100,7 @@ export function changed(scenario, change) {
         change.isTyped ? undefined : 'output',
       );
       return {
-        ...scenarios.withLinkText(own, change.text),
+        ...scenarios.withLinkText(change.isCommand ? own : withoutSalts(own), change.text),
         pairing: 'open',
         clientIds: (scenario.clientIds ?? '') + (change.clientIds ?? ''),
       };

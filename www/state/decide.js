@@ -18,6 +18,7 @@ import { linkOf } from './scenario.js';
  * @property {boolean} [fitsFormats] whether the topics' key formats accept its keys
  * @property {boolean} [isWeighted]
  * @property {boolean} [isFile]
+ * @property {string} [fileName]
  * @property {boolean} [isImported] whether it is anything but typed lines or a short, plain list
  * @property {boolean} [isLong] whether a list has more lines than anyone would type
  * @property {boolean} [isScan] whether the keys are complete Redis keys

@@ -10,7 +10,7 @@ import { fromLink, linkOf, withLinkText, withPreferencesOf, without } from './sc
 export const BLANK = 'v1:origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 /** The fields that hold an example's keys, or refer to them. */
 const KEYS =
-  /^(rows|columns|rejected|shares|workload|events|seed|zipf|keys|observed|pin|records\.step|lag\.history|redis\.(linked|families|typed)|\w+\.(seen|key))$/;
+  /^(rows|columns|rejected|damaged|shares|workload|events|seed|zipf|keys|observed|pin|records\.step|lag\.history|redis\.(linked|families|typed)|\w+\.(seen|key))$/;
 /** The fields that describe a preset's keys, and go with them unless they are chosen; by the settings that stay. */
 const ABOUT_KEYS = {
   none: /\.(name|format|schema|pattern|salt|salted)$|^redis\.(command|keys)$/,

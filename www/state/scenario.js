@@ -2,7 +2,7 @@
 
 import {
   DESCRIPTION,
-  REJECTED,
+  KEY_FAULTS,
   bytesOf,
   fieldNames,
   fieldsOf,
@@ -27,6 +27,7 @@ import { settledPairing } from './pairing.js';
  * @typedef {object} Beside The part of a scenario that does not fit in its link.
  * @property {Uint8Array | null} rows
  * @property {Field[]} texts
+ * @property {string} [fileName]
  */
 /**
  * @typedef {object} Evaluation The engine's answer for a scenario.
@@ -61,6 +62,7 @@ import { settledPairing } from './pairing.js';
  * @property {string} [untaggedCommand] the Redis command before the hash-tag switch rewrote it
  * @property {string[]} typed the lines that the user entered one by one, newest first
  * @property {'link' | 'typed' | 'file'} source where the keys came from; a paste counts as typed, and an edited file as a link
+ * @property {string} [fileName] the file that the keys were read from, until they are edited
  * @property {string} statedFormat the key format that binary keys set, and that goes with them
  * @property {string[]} edited the fields that the user has set
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
@@ -90,6 +92,7 @@ export const fromLink = (link, beside = null) => ({
   data: { rows: beside?.rows ?? null },
   typed: [],
   source: 'link',
+  ...(beside?.fileName && { fileName: beside.fileName }),
   statedFormat: '',
   edited: [],
   aside: null,
@@ -152,7 +155,7 @@ export function edited(scenario, field, text) {
       [COMMAND, text],
       [REDACT, ''],
     ]);
-  return withFields(field === 'rows' ? withKeys(without(scenario, [REJECTED]), null) : scenario, [[field, text]]);
+  return withFields(field === 'rows' ? withKeys(without(scenario, KEY_FAULTS), null) : scenario, [[field, text]]);
 }
 
 /**
@@ -165,6 +168,7 @@ export function withKeys(scenario, keys) {
   const rows = together([a, b, typeof keys === 'string' ? bytesOf(keys) : keys, ...others]);
   const source = scenario.source === 'file' ? 'link' : scenario.source;
   const next = { ...scenario, data: { ...scenario.data, rows }, source, issue: null };
+  delete next.fileName;
   return valueOf(linkOf(scenario), 'workload') === '' ? next : withFields(next, [['workload', '']]);
 }
 

@@ -86,12 +86,15 @@ impl Checked<'_> {
         hints::needs(self.request, self.report, settings).map(Undecided)
     }
 
-    /// A failure that rests on the keys, which is no failure while their column is a guess.
+    /// A failure that rests on the keys, which is no failure while they are damaged or their column is a guess.
     fn failed_on_keys(&self, message: String) -> Objection {
-        self.guessed_key().unwrap_or(Failed(message))
+        self.doubtful_keys().unwrap_or(Failed(message))
     }
 
-    fn guessed_key(&self) -> Option<Objection> {
+    fn doubtful_keys(&self) -> Option<Objection> {
+        if self.scenario.has_damaged_keys() {
+            return Some(self.undecided("cli.check.damaged"));
+        }
         let columns = Some(self.files.gaps.other_key_columns.join(", ")).filter(|columns| !columns.is_empty())?;
         Some(Undecided(self.request.words.with("cli.check.guessedKey", &[("columns", &columns)], 1)))
     }
@@ -100,7 +103,7 @@ impl Checked<'_> {
     fn incomplete_input(&self, whole_output: bool) -> Option<Objection> {
         let is_cut = self.files.gaps.is_cut
             || whole_output && self.report.observed.as_ref().is_some_and(|found| found.is_incomplete());
-        self.guessed_key()
+        self.doubtful_keys()
             .or_else(|| self.files.gaps.has_rejected_rows.then(|| self.undecided("cli.check.rejectedRows")))
             .or_else(|| is_cut.then(|| self.undecided("cli.check.cut")))
     }

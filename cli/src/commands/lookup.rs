@@ -49,12 +49,5 @@ fn each_key(args: &args::Keys, words: &Words, mut answer: impl FnMut(&[u8], &mut
         args.keys.iter().for_each(|key| answer(key.as_encoded_bytes(), &mut out));
         return Ok(terminal::write_data(&out)?);
     }
-    let mut has_warned = false;
-    Ok(stream::map_lines(Source::Stdin.open(Some(words))?, |key, _, out| {
-        if !has_warned && (key.ends_with(b"\r") || key.starts_with("\u{feff}".as_bytes())) {
-            has_warned = true;
-            terminal::warning(&words.text("cli.windowsText"));
-        }
-        answer(key, out);
-    })?)
+    Ok(stream::map_lines(Source::Stdin.open(Some(words))?, words, |key, _, out| answer(key, out))?)
 }

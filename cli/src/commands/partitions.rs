@@ -28,7 +28,7 @@ pub fn run(args: &args::Filter) -> Result {
     for source in if request.sources.is_empty() { &[Source::Stdin] } else { &request.sources[..] } {
         // No hint on a silent stdin: query engines may be slow to start, and may treat output on stderr as a failure.
         let input = source.open(None).map_err(|error| source.about(error))?;
-        filter(input, &mut sides, args)?;
+        filter(input, &mut sides, args, &request.words)?;
     }
     for ((id, _), side) in scenario.topics().zip(&sides) {
         for message in side.rejections(&request.words) {
@@ -219,11 +219,11 @@ impl Side {
 }
 
 /// A key that one topic's serializer rejects has no partition in any topic, as in the report.
-fn filter(input: impl Read, sides: &mut [Side], args: &args::Filter) -> io::Result<()> {
+fn filter(input: impl Read, sides: &mut [Side], args: &args::Filter, words: &Words) -> io::Result<()> {
     // The common case is unrolled, and hashes a key once if it can.
     if let [a, b] = sides {
         let is_hashed_once = a.partitioner == b.partitioner && a.written == b.written;
-        return map_keys(input, args, |key, is_ascii, out| {
+        return map_keys(input, args, words, |key, is_ascii, out| {
             let places = match a.hashed(key, is_ascii) {
                 Ok(hashed) if is_hashed_once => [a.at(hashed), b.at(hashed)],
                 Ok(hashed) => b.hashed(key, is_ascii).map_or([None; 2], |of_b| [a.at(hashed), b.at(of_b)]),
@@ -233,7 +233,7 @@ fn filter(input: impl Read, sides: &mut [Side], args: &args::Filter) -> io::Resu
             b.write(places[1], out);
         });
     }
-    map_keys(input, args, |key, is_ascii, out| {
+    map_keys(input, args, words, |key, is_ascii, out| {
         let start = out.len();
         if sides.iter_mut().try_for_each(|side| side.partition(key, is_ascii).map(|at| side.write(at, out))).is_err() {
             out.truncate(start);
@@ -248,9 +248,10 @@ fn filter(input: impl Read, sides: &mut [Side], args: &args::Filter) -> io::Resu
 fn map_keys(
     input: impl Read,
     args: &args::Filter,
+    words: &Words,
     mut map: impl FnMut(Option<&[u8]>, bool, &mut Vec<u8>),
 ) -> io::Result<()> {
-    stream::map_lines(input, |line, is_ascii, out| {
+    stream::map_lines(input, words, |line, is_ascii, out| {
         let tab = if args.rest { memchr(b'\t', line) } else { None };
         let (key, rest) = tab.map_or((line, None), |tab| (&line[..tab], line.get(tab + 1..)));
         map((key != args.null.as_bytes()).then_some(key), is_ascii, out);

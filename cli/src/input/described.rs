@@ -1,6 +1,7 @@
 //! Turns `--pattern` and `--share` into the link fields `patterns` and `shares`.
 
 use copartition::report::{Origin, label};
+use percent_encoding::{AsciiSet, utf8_percent_encode};
 
 use super::arguments::Argument;
 use super::request::Request;
@@ -40,6 +41,6 @@ fn append(request: &mut Request, flag: &'static str, field: &str, mut entries: V
 
 /// Percent-encodes the characters that have a meaning in a link's list of keys.
 fn encode(text: &str) -> String {
-    let escape = |text: String, sign: char| text.replace(sign, &format!("%{:02X}", u32::from(sign)));
-    "%&;,+! ".chars().fold(text.into(), escape)
+    const SIGNS: &AsciiSet = &AsciiSet::EMPTY.add(b'%').add(b'&').add(b';').add(b',').add(b'+').add(b'!').add(b' ');
+    utf8_percent_encode(text, SIGNS).to_string()
 }

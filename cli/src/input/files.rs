@@ -175,8 +175,12 @@ impl Files {
             terminal::warning(&words.with("families.unmatched", &[("family", &label(family.as_bytes()))], 1));
             has_warnings = true;
         }
+        if report.redis.command.more > 0 {
+            terminal::warning(&words.text("redis.moreLines"));
+            has_warnings = true;
+        }
         if report.observed.as_ref().is_some_and(|observed| observed.is_incomplete()) {
-            terminal::warning(&Voice::new(report, words).assumptions().plain());
+            terminal::warning(&Voice::new(report, words).unread_output().plain());
             has_warnings = true;
         }
         if self.count > 0 && report.keys.distinct == 0 && report.keys.skipped_keys > 0 {

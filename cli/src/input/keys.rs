@@ -128,6 +128,7 @@ fn options(request: &Request, args: &args::Reading) -> Result<Options> {
     options.form = args.form.as_deref().map(|id| form(id, request)).transpose()?;
     options.header = switch(args.header, args.no_header);
     options.base64 = switch(args.base64, args.no_base64);
+    options.set("damaged", args.damaged.as_deref().unwrap_or_default());
     options.key.clone_from(&args.key);
     options.weight.clone_from(&args.weight);
     options.partition.clone_from(&args.partition_column);

@@ -2,17 +2,26 @@
 
 use std::io::{self, Read};
 
+use copartition::say::Words;
 use memchr::memchr_iter;
 
 use crate::output::terminal;
 
 /// The initial size of the read buffer, which grows to hold the longest line.
 const CHUNK: usize = 1 << 17;
+const MARK: &[u8] = "\u{feff}".as_bytes();
 
-/// Calls `map` with each line, whether it is known to be ASCII, and the output buffer.
+/// Calls `map` with each line, without its line end or the input's byte order mark, with whether it is known to be ASCII, and the output buffer.
 ///
 /// The output for a chunk is written before the next read, so a caller may wait for an answer before it sends more.
-pub fn map_lines(mut input: impl Read, mut map: impl FnMut(&[u8], bool, &mut Vec<u8>)) -> io::Result<()> {
+pub fn map_lines(
+    mut input: impl Read,
+    words: &Words,
+    mut map: impl FnMut(&[u8], bool, &mut Vec<u8>),
+) -> io::Result<()> {
+    let mut map =
+        |line: &[u8], is_ascii, out: &mut Vec<u8>| map(line.strip_suffix(b"\r").unwrap_or(line), is_ascii, out);
+    let mut is_first = true;
     let mut buffer = vec![0; CHUNK];
     let (mut pending, mut out) = (0, Vec::new());
     loop {
@@ -25,6 +34,17 @@ pub fn map_lines(mut input: impl Read, mut map: impl FnMut(&[u8], bool, &mut Vec
         };
         let lines = &buffer[..pending + read];
         let (mut start, is_ascii) = (0, lines.is_ascii());
+        if is_first {
+            if matches!(lines, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
+                return Err(io::Error::other(words.text("cli.utf16")));
+            }
+            if !lines.contains(&b'\n') && lines.trim_ascii_end().contains(&b'\r') {
+                terminal::warning(&words.text("cli.windowsText"));
+            }
+            start = if lines.starts_with(MARK) { MARK.len() } else { 0 };
+            // The mark may come in several reads.
+            is_first = lines.len() < MARK.len() && MARK.starts_with(lines);
+        }
         // The pending bytes were searched before and contain no line feed.
         for end in memchr_iter(b'\n', &lines[pending..]) {
             map(&lines[start..pending + end], is_ascii, &mut out);

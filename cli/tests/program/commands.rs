@@ -13,7 +13,7 @@ fn lookups_print_one_line_per_key() {
     assert_eq!(out("key user-42 --partitions 12:java", None), "4\n");
     assert_eq!(out("key --partitions 6:java", Some(b"BBCA\nUNVR")), "0\n3\n");
     assert_eq!(out("slot foo {foo}x session:9f8a", None), "12182\n12182\n12296\n");
-    assert!(run("slot -", Some(b"foo\r\n")).said.starts_with("warning: "));
+    assert!(run("slot -", Some(b"foo\rbar\r")).said.starts_with("warning: "));
     let rejected = run("key 7 x --partitions 6:java --format long", None);
     assert_eq!((rejected.out.as_str(), rejected.status), ("5\n\\N\n", 2));
     assert_eq!(out("partitions --partitions 8", Some(b"BBCA\n")), "2\n");

@@ -22,6 +22,7 @@ mod one_verdict;
 mod open;
 mod own;
 mod partition_keys;
+mod pastes;
 mod plan;
 mod questions;
 mod records;

@@ -16,7 +16,7 @@ use crate::{
             unlabelled,
         },
     },
-    scenario::{Seen, Weight},
+    scenario::{MAX_PARTITIONS, Seen, Weight},
 };
 
 /// The records of one key in one partition.
@@ -44,7 +44,7 @@ pub(super) struct Partitions {
     pairs: Counter<Records>,
     buffer: Vec<u8>,
     /// The first partition that is no number.
-    pub(super) unread: Option<String>,
+    unread: Option<String>,
 }
 
 impl Partitions {
@@ -94,6 +94,12 @@ impl Partitions {
             let (partition, [is_null, key @ ..]) = pair.split_first_chunk()? else { return None };
             Some(((*is_null == 0).then_some(key), u32::from_le_bytes(*partition).into(), records))
         })
+    }
+
+    /// The first partition that is no number, or else is above the limit.
+    pub(super) fn first_unread(&mut self) -> Option<String> {
+        let too_high = self.iter().map(|(_, partition, _)| partition).find(|one| *one >= MAX_PARTITIONS.into());
+        self.unread.take().or(too_high.map(|partition| partition.to_string()))
     }
 
     /// Whether this key has no partition, or one above all others that is their sum or their number.

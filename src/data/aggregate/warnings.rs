@@ -7,6 +7,7 @@ use crate::data::{
     table::Table,
     text::{find, is_integer, lossy, split_once},
 };
+use crate::scenario::candidates::Damage;
 
 /// The ambiguities and defects found while `table` was read with `shape`; empty if there are none.
 ///
@@ -37,26 +38,48 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
     let name = shape.choice.columns.first().and_then(|key| shape.columns.get(*key as usize)).map(|column| &column.name);
     let key = table.names.iter().position(|one| Some(one) == name).unwrap_or(0);
     if !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64 {
-        all.extend(table.find_value(key, b'+', is_rounded).map(|id| Warning::new(WarningKind::Rounded, &lossy(id))));
-        if table.column(key).all(|id| id.strip_suffix(b".0").is_some_and(is_integer)) {
-            all.extend(table.column(key).next().map(|id| Warning::new(WarningKind::FloatIds, &lossy(id))));
-        }
         let invisible = [0x1b, 0xe2, 0xef].into_iter().find_map(|byte| table.find_value(key, byte, has_invisible));
         all.extend(invisible.map(|key| Warning::new(WarningKind::Invisible, &lossy(key))));
-        if has(Code::NotUtf8)
-            || has(Code::NulByte)
-            || table.find_value(key, 0xef, |key| find(key, "\u{fffd}").is_some()).is_some()
-        {
-            all.push(Warning::new(WarningKind::NotText, ""));
-        }
     }
-    if has(Code::KeyCut) || has(Code::TableCut) {
+    let damaged = table.column_notes.damage.map(|damage| {
+        let example = |key: Option<&[u8]>| lossy(key.unwrap_or_default());
+        match damage {
+            Damage::Rounded => Warning::new(WarningKind::Rounded, &example(table.find_value(key, b'+', is_rounded))),
+            Damage::Decimals => {
+                Warning::new(WarningKind::FloatIds, &example(table.column(key).next())).or("damaged", "whole")
+            }
+            Damage::NotText => Warning::new(WarningKind::NotText, ""),
+            Damage::Truncated => Warning::new(WarningKind::Truncated, ""),
+        }
+    });
+    if has(Code::TableCut) && table.column_notes.damage != Some(Damage::Truncated) {
         all.push(Warning::new(WarningKind::Truncated, ""));
     }
+    // It decides the headline, and the page shows only the first warning.
+    all.splice(..0, damaged.map(|warning| warning.confirmed_by("damaged", "keep")));
     if table.rows_unread > 0 && table.rows_read > 0 {
         all.push(Warning::counting(WarningKind::Rejected, table.rows_unread));
     }
     all
+}
+
+/// How an export has changed the keys in a column. Unless they are `text`, any bytes may be the real ones.
+pub(super) fn damage(table: &Table, key: usize, is_text: bool) -> Option<Damage> {
+    let has = |code| table.notes.iter().any(|note| note.code == code);
+    let is_replaced = |key: &[u8]| find(key, "\u{fffd}").is_some();
+    let mut keys = table.column(key).peekable();
+    if has(Code::KeyCut) {
+        Some(Damage::Truncated)
+    } else if !is_text {
+        None
+    } else if table.find_value(key, b'+', is_rounded).is_some() {
+        Some(Damage::Rounded)
+    } else if keys.peek().is_some() && keys.all(|id| id.strip_suffix(b".0").is_some_and(is_integer)) {
+        Some(Damage::Decimals)
+    } else {
+        (has(Code::NotUtf8) || has(Code::NulByte) || table.find_value(key, 0xef, is_replaced).is_some())
+            .then_some(Damage::NotText)
+    }
 }
 
 /// Only quotes and brackets end the rows of a JSON collection, so one damaged row can take later ones with it.

@@ -3,7 +3,7 @@
 //! `csv-core` takes fields out of their quotes. It takes any bytes, so a quote that never closes would swallow the lines
 //! after it; [`Delimited::record`] therefore holds each row with quotes against the bytes it came from.
 
-// Manual: Files | Lines, CSV, copied cells, NDJSON and JSON, in UTF-8 or UTF-16, also as `.gz`
+// Manual: Files | Lines, CSV, copied cells, NDJSON and JSON, in UTF-8, or UTF-16 with a byte order mark, also as `.gz`
 
 use alloc::vec::Vec;
 

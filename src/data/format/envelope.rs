@@ -105,6 +105,6 @@ pub(crate) fn schema(text: &[u8], dialect: &Dialect, names: &[String], rows: &[R
         warnings.push(Warning::new(WarningKind::Deserialized, example).confirmed_by("key", field));
     }
     let null_flag = place("key.isPayloadNull").map(|place| place as u32);
-    let coding = KeyCoding { base64: is_lambda || is_binary_proxy, null_flag, optional: true };
+    let coding = KeyCoding { base64: is_lambda || is_binary_proxy, null_flag, optional: true, repair: None };
     Some(Schema { tool, key: key as u32, coding, warnings, ..Schema::default() })
 }

@@ -120,6 +120,11 @@ pub(crate) fn is_quantity(name: &str) -> bool {
         && !words(name).iter().any(|word| has_any(COUNTS, word) && !has(&["qty", "quantity"], word))
 }
 
+/// Whether a name says only that its values are sums, as that of an order's price does.
+pub(crate) fn is_sum(name: &str) -> bool {
+    matches!(&words(name)[..], [word] if has(&["total", "totale", "sum", "summe", "gesamt"], word))
+}
+
 /// Whether a name is that of a password, token or API key.
 pub(crate) fn is_credential(name: &str) -> bool {
     let words = words(name);

@@ -29,13 +29,24 @@ pub struct Options {
     pub base64: Option<bool>,
     /// Whether the keys are for Redis, where `|` is a common separator inside a key, and `SCAN` can list a key twice.
     pub is_redis: bool,
+    /// What to do with keys that seem damaged; `None` gives them no verdict.
+    pub damaged: Option<Repair>,
+}
+
+/// What to do with keys that seem to have been changed by their export.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repair {
+    /// Uses them as they are. Its id is `keep`.
+    Keep,
+    /// Drops the `.0` if every key ends in it. Its id is `whole`.
+    Whole,
 }
 
 impl Options {
     /// Sets a field by its name, as a [`Setting`](crate::data::Setting) gives it. Other names are ignored.
     ///
     /// `form` takes an id for [`Form::from_id`], and `header` and `base64` take `true` or `false`; an invalid value resets the field to
-    /// `None`. `key`, `weight` and `partition` take a column.
+    /// `None`. `key`, `weight` and `partition` take a column, and `damaged` the id of a [`Repair`].
     pub fn set(&mut self, name: &str, value: &str) {
         match name {
             "form" => self.form = Form::from_id(value),
@@ -44,6 +55,8 @@ impl Options {
             "weight" => self.weight = Some(value.into()),
             "partition" => self.partition = Some(value.into()),
             "base64" => self.base64 = value.parse().ok(),
+            "damaged" if value == "keep" => self.damaged = Some(Repair::Keep),
+            "damaged" => self.damaged = (value == "whole").then_some(Repair::Whole),
             "redis" => self.is_redis = value == "true",
             _ => {}
         }

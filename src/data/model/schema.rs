@@ -309,6 +309,7 @@ pub(crate) struct KeyCoding {
     pub(crate) null_flag: Option<u32>,
     /// Whether the format omits the field for a null key.
     pub(crate) optional: bool,
+    pub(crate) repair: Option<super::Repair>,
 }
 
 /// A sampled row; `None` is null.

@@ -55,8 +55,7 @@ fn is_first_row_cut(text: &[u8]) -> bool {
 impl Head {
     pub(super) fn of(input: &[u8]) -> Self {
         let start = |limit| input.get(..limit).unwrap_or(input);
-        // Compressed data may look like UTF-16 by chance.
-        let encoding = if is_packed(start(HEAD)) { Encoding::Plain } else { Encoding::of(input) };
+        let encoding = Encoding::of(input);
         let decode = |limit| Decoder::new(encoding).feed(start(limit)).into_owned();
         let (mut text, mut is_complete) = (decode(HEAD), input.len() < HEAD);
         if !is_complete && is_first_row_cut(&text) {

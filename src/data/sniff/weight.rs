@@ -9,7 +9,7 @@ use super::{
 };
 use crate::data::model::{
     Column, Doubt, Form, Row,
-    names::{Meaning, counts_records, is_in_payload, is_quantity},
+    names::{Meaning, counts_records, is_in_payload, is_quantity, is_sum},
     values,
 };
 
@@ -31,8 +31,11 @@ pub(super) fn is_certain(name: &str) -> bool {
 /// For each column, whether its name makes it a weight. Unless it counts records, that needs rows that are totals per key.
 pub(super) fn named_weights(table: &SampleTable) -> Vec<bool> {
     let is_weight = |(_, column, profile): (u32, &Column, &Profile)| {
-        let is_total =
-            || !is_quantity(&column.name) && !column.name.contains('.') && are_totals(table, profile.meaning);
+        // A total with cents is a price, and counts no records.
+        let is_price = is_sum(&column.name) && profile.integers.is_none();
+        let is_total = || {
+            !is_price && !is_quantity(&column.name) && !column.name.contains('.') && are_totals(table, profile.meaning)
+        };
         is_named_like_weight(column, profile) && (is_certain(&column.name) || is_total())
     };
     table.iter().map(is_weight).collect()

@@ -50,6 +50,11 @@ const BANNERS: &[(&str, &str)] = &[
     ("only showing top ", " row"),
     ("shape: (", ")"),
     ("Press CTRL-C to interrupt", ""),
+    // A shell: the further lines of a command, and the titles that a loop or `head` prints
+    ("> -", ""),
+    ("=== ", " ==="),
+    ("--- ", " ---"),
+    ("==> ", " <=="),
 ];
 
 /// Prefixes that a key may have too. Such a line is skipped only where it does not fit the format.
@@ -84,7 +89,7 @@ pub(crate) fn is_banner(line: &[u8]) -> bool {
 /// Whether a line starts like a tool's message, but could be a key.
 pub(crate) fn is_possible_banner(line: &[u8]) -> bool {
     let line = line.trim_ascii();
-    matches!(line, [b'%', b' ', b'A'..=b'Z', ..])
+    matches!(line, [b'%', b' ', b'A'..=b'Z', ..] | [b'-', b'-', b'a'..=b'z', ..] | b"$" | b"^C")
         || POSSIBLE_BANNERS.iter().any(|start| line.starts_with(start.as_bytes()))
 }
 
@@ -103,13 +108,14 @@ pub(crate) fn is_certain_banner(line: &[u8]) -> bool {
     }
 }
 
-/// The same of a line without blanks: an exception of Java, what Excel says of its separator, the fence that a chat puts around code.
+/// The same of a line without blanks: an exception of Java, Excel's separator line, a code fence, or a shell's last prompt.
 #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 #[inline(always)]
 pub(crate) fn is_banner_without_blanks(line: &[u8]) -> bool {
     match line {
         [b'o', b'r', b'g', b'.', rest @ ..] => rest.starts_with(b"apache.kafka.common.errors."),
         [b's', b'e', b'p', b'=', _] | [b'`', b'`', b'`', ..] => true,
+        [.., b'$' | b'#'] => line.contains(&b'@') && (find(line, ":~").is_some() || find(line, ":/").is_some()),
         _ => false,
     }
 }
@@ -161,7 +167,13 @@ const QUERIES: [&str; 8] = ["select ", "with ", "show ", "from ", "keys ", "scan
 
 /// What was typed into a terminal: a prompt, and the command behind it.
 fn is_prompt(line: &[u8]) -> bool {
-    let Some(end) = line.iter().take(64).position(|byte| *byte == b' ') else { return false };
+    let Some(first_end) = line.iter().take(64).position(|byte| *byte == b' ') else { return false };
+    // A shell's prompt that names the user and the host can have blanks, as in `sam@laptop ~ %`.
+    let ends_prompt = |at: &usize| b"$#%".contains(&line[at - 1]) && line.get(*at).is_none_or(|next| *next == b' ');
+    let shell_end = (1..=line.len().min(128))
+        .find(ends_prompt)
+        .filter(|end| line[..*end].contains(&b'@') && matches!(line[..*end], [.., b' ' | b']', _]));
+    let end = shell_end.unwrap_or(first_end);
     let (prompt, typed) = line.split_at(end);
     let typed = typed.trim_ascii();
     let begins = |words: &[&str]| {
@@ -170,7 +182,7 @@ fn is_prompt(line: &[u8]) -> bool {
             .any(|word| typed.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes())))
     };
     match prompt.last() {
-        Some(b'$' | b'#' | b'%') if begins(&COMMANDS) => true,
+        Some(b'$' | b'#' | b'%') if typed.is_empty() || begins(&COMMANDS) => true,
         Some(b'>' | b'#') => begins(&QUERIES) || prompt == b">>>",
         // ClickHouse, DuckDB
         _ => matches!(prompt, b":)" | b"D") && begins(&QUERIES),
@@ -201,6 +213,12 @@ mod tests {
             "$ kcat -b localhost:9092 -t orders -C -e -f '%k\\n'",
             "shop=# SELECT region, count(*) FROM orders GROUP BY 1;",
             "127.0.0.1:6379> KEYS *",
+            "sam@laptop ~ % redis-cli --scan",
+            "sam@laptop ~ % ",
+            "(venv) [sam@host app]$ kcat -C",
+            "sam@host:~/app$",
+            "> --property print.key=true",
+            "=== DB 0 ===",
             ">>> df.region.value_counts()",
             "[2026-01-05 10:00:00,123] ERROR Error processing message, terminating consumer process:  (kafka.tools.ConsoleConsumer$)",
         ] {
@@ -220,7 +238,7 @@ mod tests {
             "Processed",
             "a > b",
             "Time",
-            "-- ",
+            "sam@example.org 5 %x",
             "$5 off",
             "D day",
             "user#1 from x1",

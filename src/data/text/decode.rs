@@ -9,15 +9,13 @@ pub(crate) struct Decoder {
     encoding: Encoding,
     /// How many bytes of the mark are still to come.
     mark: usize,
-    /// The byte of a unit whose other byte is in the next chunk.
-    half: Option<u8>,
-    /// The first half of a surrogate pair, likewise.
-    high: Option<u16>,
+    /// The bytes of a character that goes on in the next chunk.
+    pending: Vec<u8>,
 }
 
 impl Decoder {
     pub(crate) const fn new(encoding: Encoding) -> Self {
-        Self { encoding, mark: encoding.mark(), half: None, high: None }
+        Self { encoding, mark: encoding.mark(), pending: Vec::new() }
     }
 
     pub(crate) fn feed<'a>(&mut self, chunk: &'a [u8]) -> Cow<'a, [u8]> {
@@ -27,41 +25,29 @@ impl Decoder {
         if !self.encoding.is_utf16() {
             return Cow::Borrowed(chunk);
         }
-        let mut text = Vec::with_capacity(chunk.len());
-        for &byte in chunk {
-            match self.half.take() {
-                None => self.half = Some(byte),
-                Some(first) if self.encoding.has_low_byte_first() => self.unit([byte, first], &mut text),
-                Some(first) => self.unit([first, byte], &mut text),
-            }
-        }
-        Cow::Owned(text)
+        self.pending.extend_from_slice(chunk);
+        let ends_in_pair = matches!(self.units().next_back(), Some(0xd800..=0xdbff));
+        Cow::Owned(self.take(self.pending.len() / 2 - usize::from(ends_in_pair)))
     }
 
-    /// A unit by its high and its low byte.
-    fn unit(&mut self, bytes: [u8; 2], text: &mut Vec<u8>) {
-        let unit = u16::from_be_bytes(bytes);
-        match (self.high.take(), unit) {
-            (Some(high), 0xdc00..=0xdfff) => {
-                return push_char(text, 0x1_0000 + (u32::from(high) - 0xd800) * 0x400 + u32::from(unit) - 0xdc00);
-            }
-            (Some(high), _) => push_char(text, u32::from(high)),
-            (None, _) => {}
+    fn units(&self) -> impl DoubleEndedIterator<Item = u16> {
+        let unit = if self.encoding == Encoding::Utf16Le { u16::from_le_bytes } else { u16::from_be_bytes };
+        self.pending.as_chunks().0.iter().copied().map(unit)
+    }
+
+    /// Decodes this many of the pending code units.
+    fn take(&mut self, count: usize) -> Vec<u8> {
+        let mut text = Vec::with_capacity(count);
+        for decoded in char::decode_utf16(self.units().take(count)) {
+            push_char(&mut text, decoded.map_or_else(|error| error.unpaired_surrogate().into(), u32::from));
         }
-        if matches!(unit, 0xd800..=0xdbff) {
-            self.high = Some(unit);
-        } else {
-            push_char(text, u32::from(unit));
-        }
+        self.pending.drain(..2 * count);
+        text
     }
 
     /// What is left at the end, and whether the file ends within a character.
     pub(crate) fn finish(&mut self) -> (Vec<u8>, bool) {
-        let mut text = Vec::new();
-        if let Some(high) = self.high.take() {
-            push_char(&mut text, u32::from(high));
-        }
-        (text, self.half.take().is_some())
+        (self.take(self.pending.len() / 2), !self.pending.is_empty())
     }
 }
 

@@ -1,6 +1,6 @@
 //! Offsets, and all that recognizes or parses a date or a time.
 
-use crate::calendar::day;
+use jiff::{civil::DateTime, tz::Offset};
 
 /// In English, and in Indonesian where the first three letters are the same.
 const MONTHS: &str = "january february march april may june july august september october november december januari februari maret juni juli";
@@ -20,7 +20,7 @@ fn written(text: &str) -> Option<u64> {
     let number = |digits: &str| whole(digits.as_bytes());
     let (date, time) = text.split_at_checked(10)?;
     let mut date = date.split('-').map(number);
-    let days = day(date.next()??, date.next()??, date.next()??)?;
+    let date = [date.next()??, date.next()??, date.next()??];
     let time = time.strip_prefix(['T', ' '])?.trim_end_matches([' ', 'U', 'T', 'C', 'Z']);
     let (clock, zone) = time.split_at(time.find(['+', '-']).unwrap_or(time.len()));
     let mut clock = clock.trim_end().splitn(3, ':');
@@ -31,10 +31,7 @@ fn written(text: &str) -> Option<u64> {
         .chain([b'0'; 3])
         .take(3)
         .try_fold(0, |sum, digit| digit.is_ascii_digit().then(|| sum * 10 + u64::from(digit - b'0')))?;
-    let seconds = number(seconds)?;
-    if hours > 23 || minutes > 59 || seconds > 60 {
-        return None;
-    }
+    let local = epoch_seconds(date, [hours, minutes, number(seconds)?])?;
     let of_zone = zone.get(1..).unwrap_or_default().replace(':', "");
     let away = match of_zone.split_at_checked(2) {
         _ if of_zone.is_empty() => 0,
@@ -43,9 +40,17 @@ fn written(text: &str) -> Option<u64> {
         Some((hours, minutes)) => number(hours)? * 60 + number(minutes)?,
         None => return None,
     };
-    let minutes = days * 1_440 + hours * 60 + minutes;
-    let minutes = if zone.starts_with('-') { minutes + away } else { minutes.checked_sub(away)? };
-    Some((minutes * 60 + seconds) * 1_000 + thousandths)
+    let seconds = if zone.starts_with('-') { local + away * 60 } else { local.checked_sub(away * 60)? };
+    Some(seconds * 1_000 + thousandths)
+}
+
+/// The seconds since 1970 of a year, month and day and a time of day in UTC; `None` for an earlier or impossible time.
+pub(crate) fn epoch_seconds([year, month, day]: [u64; 3], [hour, minute, second]: [u64; 3]) -> Option<u64> {
+    // A leap second counts as the one before it.
+    let [month, day, hour, minute, second] =
+        [month, day, hour, minute, second - u64::from(second == 60)].map(|field| i8::try_from(field).unwrap_or(-1));
+    let time = DateTime::new(year.try_into().ok()?, month, day, hour, minute, second, 0).ok()?;
+    Offset::UTC.to_timestamp(time).ok()?.as_second().try_into().ok()
 }
 
 /// A time since 1970 in seconds, milliseconds, microseconds or nanoseconds, told apart by how large it is.
@@ -128,6 +133,7 @@ mod tests {
             ("2026-03-03", None),
             ("2026-02-30T25:00", None),
             ("2026-13-03 14:13", None),
+            ("2026-02-30 14:13", None),
             ("03/03/2026 14:13", None),
             ("2026-03-03 14:13:05.x", None),
             ("2026-03-03 14:13:05+0718446744073709551615", None),

@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     super::{
+        bytes::float,
         command::{Found, Keys, find},
         typed,
     },
@@ -103,7 +104,7 @@ pub(super) fn with_all_keys(arguments: &[Argument]) -> Option<Vec<Vec<u8>>> {
     let Found::Command(command) = find(&words) else { return None };
     // A number before a last variable is the timeout, and the variable a callback.
     if let (Keys::Range(_, -2, _), [.., Some(timeout), None]) = (command.keys, arguments)
-        && timeout.iter().all(|byte| byte.is_ascii_digit() || *byte == b'.')
+        && float(timeout).is_some()
     {
         words.pop();
     }

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     super::{
-        bytes::integer,
+        bytes::{float, integer},
         command::{Found, Keys, find},
         typed,
     },
@@ -101,7 +101,11 @@ fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {
         let is_whole = head.contains(&b')');
         return with_all_keys(&sent.into_iter().map(Some).chain(listed(head)).collect::<Vec<_>>()).filter(|_| is_whole);
     };
+    let is_method = !sent.is_empty();
     sent.extend(words);
+    if is_method {
+        move_timeout_last(&mut sent)?;
+    }
     if !is_command(&sent) || sent.len() < 2 {
         return None;
     }
@@ -115,6 +119,23 @@ fn called(before: &[u8], arguments: &[u8]) -> Option<Vec<Vec<u8>>> {
         }
     }
     Some(sent)
+}
+
+/// Puts a blocking command's timeout where the server has it; `None` if the arguments do not show which it is.
+///
+/// Jedis and go-redis take it first. In redis-py it is optional, and precedes the directions of `blmove`.
+fn move_timeout_last(words: &mut Vec<Vec<u8>>) -> Option<()> {
+    const BLOCKING: [&[u8]; 6] = [b"blpop", b"brpop", b"bzpopmin", b"bzpopmax", b"brpoplpush", b"blmove"];
+    if BLOCKING.contains(&&*words[0]) {
+        let numbers: Vec<_> = (1..words.len()).filter(|at| float(&words[*at]).is_some()).collect();
+        let timeout = match numbers[..] {
+            [] => b"0".to_vec(),
+            [at] => words.remove(at),
+            _ => return None,
+        };
+        words.push(timeout);
+    }
+    Some(())
 }
 
 /// The texts and numbers up to the bracket that closes the call.

@@ -143,9 +143,7 @@ impl CommandRow {
             }
             _ => None,
         };
-        timeout
-            .map(text)
-            .is_some_and(|text| text.is_empty() || !text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.'))
+        timeout.is_some_and(|word| crate::redis::bytes::float(text(word).as_bytes()).is_none())
     }
 }
 

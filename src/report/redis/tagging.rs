@@ -98,9 +98,6 @@ pub struct TaggingReport {
     /// The number of split groups whose slots are all on one master.
     #[serde(skip)]
     pub(crate) split_on_one_master: u32,
-    /// The number of keys with a space at either end.
-    #[serde(skip)]
-    pub(crate) padded_keys: u32,
     /// The replies to the user's commands under the typed names, if a tag gathers all ids.
     #[serde(skip)]
     pub(crate) typed_command: Option<Box<CommandReport>>,
@@ -449,7 +446,6 @@ impl WhatIf {
             reader_key,
             typed_tags: self.names.as_ref().map_or(groups.tagged, |names| names.tagged_inputs),
             split_on_one_master,
-            padded_keys: groups.padded,
             typed_command: None,
         };
         if report.gathered_family().is_some() && scenario.redis.command.is_some() {

@@ -15,6 +15,7 @@ use crate::{
     scenario::{
         Consumers, Issue, Join, Lang, MAX_MASTERS, MAX_MORE_PATTERNS, MAX_PARTITIONS, MIN_SLOTS, Measure, PLACEHOLDER,
         Panel, Reading, Redis, Scenario, Theme,
+        candidates::Damage,
         consumers::{MAX_MEMBERS, SHARE_GROUP},
         fields::MAX_FAMILY_CHOICES,
         fields::MAX_LINKED_FAMILIES,
@@ -72,6 +73,11 @@ pub(super) fn read_field(scenario: &mut Scenario, field: &str, value: &str, issu
         }
         "origin" => flag(field, text, ["example", "own"], &mut scenario.is_own, issues),
         "imported" => scenario.input.imported = super::Imported::read(text, issues),
+        "damaged" => {
+            let (found, damage) = (Damage::from_id(text), &mut scenario.input.damage);
+            let found = (found.is_some() || text == "no").then(|| *damage = found);
+            choice(field, text, found, damage.map_or("no", Damage::id), issues);
+        }
         "rejected" => flag(field, text, ["no", "yes"], &mut scenario.input.has_rejected_rows, issues),
         "members" => consumers.members = number(field, text, (1, MAX_MEMBERS), consumers.members, issues),
         "assignor" => assignor(field, text, scenario, issues),

@@ -84,6 +84,7 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
         }
     }
     out.put("rejected", "yes", !scenario.has_rejected_rows());
+    out.text("damaged", scenario.damage().map_or("", |damage| damage.id()), "");
     out.text(imported::FIELD, &scenario.input.imported.write(), "");
     out.text("patterns", &patterns, "");
     out.text("shares", &shares, "");

@@ -144,7 +144,6 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let is_one_part = tagging.families.is_empty();
     let unshared = if is_one_part { "groups.none.part" } else { "groups.none" };
     Text::join([
-        voice.count_if_any("groups.padded", tagging.padded_keys),
         voice.count_if_any("groups.retagged", tagging.retagged),
         if tagging.groups == 0 && tagging.objection.is_none() && tagging.question().is_none() && tagging.is_from_names {
             voice.message(unshared)
