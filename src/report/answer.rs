@@ -102,7 +102,7 @@ pub struct Answer {
     ///   - topics that are not joined get the answer for one topic, except for `not-joined` in Alignment
     ///   - one key in one topic gets `placed` in Consumers, unless consumers are idle
     /// - if the answer comes from [cluster output](super::Report::observations): the id of a
-    ///   [`Finding`](crate::observed::diagnose::Finding), or `needs-keys` if there is none for the panel
+    ///   [`Finding`], or `needs-keys` if there is none for the panel
     pub id: &'static str,
     /// The sign before the headline, with every reservation and problem counted:
     ///
