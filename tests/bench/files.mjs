@@ -1,6 +1,6 @@
 // From the drop of a file to its rendered chart, beside what DuckDB takes to group the same file in the same browser.
 
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
 import { DUMPS, query, writeDump } from './dumps.mjs';
+import { peakMemory } from './memory.mjs';
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
@@ -47,13 +48,6 @@ const theirs = async (sql) => {
   const groups = await connection.query(sql);
   return { taken: performance.now() - pressed, most: Number(groups.get(0).n) };
 };
-
-/** The peak resident memory of the largest renderer, which includes its workers, in bytes. Linux only. */
-async function peakMemory(chrome) {
-  const { processInfo } = await (await chrome.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
-  const statuses = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => readFile(`/proc/${id}/status`, 'utf8').catch(() => ''));
-  return Math.max(...(await Promise.all(statuses)).map((status) => 1024 * Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? 0)));
-}
 
 /** Median milliseconds and peak bytes of both, for each dump. `chrome` must have no other large page open. */
 export async function fileTimes(chrome, rounds, { site, dumps = DUMPS } = {}) {
