@@ -23,7 +23,7 @@ struct Implied {
 }
 
 fn evaluate(scenario: &Scenario) -> Report {
-    compute(scenario, &[], &Options::part(0..0))
+    compute(scenario, &[], &Options::export(0))
 }
 
 /// `report` is that of `scenario`.

@@ -40,7 +40,7 @@ const NO_PARTITION: u32 = u32::MAX;
 /// Compares every pair of partitioner classes on the keys with the most traffic.
 pub(super) fn report(scenario: &Scenario, placements: &Placements) -> Agreement {
     let classes = equivalence_classes();
-    let keys: Vec<Placed> = placements.ranked().keys().filter(|key| !key.is_skipped()).take(MAX_KEYS).collect();
+    let keys: Vec<Placed> = placements.accepted().take(MAX_KEYS).collect();
     // The partitioners of a class agree on every key, so the first one represents it.
     let partitions_by_class = |id: TopicId| -> Vec<Vec<u32>> {
         classes.iter().map(|class| key_partitions(class[0], scenario.pair_topic(id), id, &keys)).collect()

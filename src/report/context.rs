@@ -2,8 +2,6 @@
 //!
 //! A *panel* is a question that a report can answer, and the *open* panel is the one that the scenario selects.
 
-use core::ops::Range;
-
 use super::{MAX_ROWS, Placements, Report};
 use crate::{
     cache::{Budget, Resumable},
@@ -29,8 +27,8 @@ pub(super) enum Detail {
 pub struct Options {
     /// The maximum number of rows in a list.
     pub(super) max_rows: usize,
-    /// The page of keys to list, as ranks by traffic from 0; `None` for the first `max_rows` keys.
-    pub(super) keys: Option<Range<usize>>,
+    /// The same for the lists of keys.
+    pub(super) max_keys: usize,
     pub(super) detail: Detail,
     /// Whether the sections of closed panels are only previews, for a reader who sees one panel.
     pub(super) previews_closed_panels: bool,
@@ -39,7 +37,7 @@ pub struct Options {
 impl Options {
     /// Every section, with lists of at most [`MAX_ROWS`].
     pub const COMPLETE: Self =
-        Self { max_rows: MAX_ROWS, keys: None, detail: Detail::Complete, previews_closed_panels: false };
+        Self { max_rows: MAX_ROWS, max_keys: MAX_ROWS, detail: Detail::Complete, previews_closed_panels: false };
 
     /// At most `listed` rows in each table, or [`COMPLETE`](Self::COMPLETE) for `usize::MAX`.
     ///
@@ -61,12 +59,12 @@ impl Options {
             usize::MAX => return Self::COMPLETE,
             _ => (listed, Detail::Export),
         };
-        Self { max_rows, keys: None, detail, previews_closed_panels: false }
+        Self { max_rows, max_keys: max_rows, detail, previews_closed_panels: false }
     }
 
-    /// One page of an export: the keys in a range of ranks, where 0 has the most traffic, and all rows of every other list.
-    pub const fn part(keys: Range<usize>) -> Self {
-        Self { max_rows: usize::MAX, keys: Some(keys), detail: Detail::Export, previews_closed_panels: false }
+    /// For an export: this many keys, and all rows of every other list.
+    pub const fn export(max_keys: usize) -> Self {
+        Self { max_rows: usize::MAX, max_keys, detail: Detail::Export, previews_closed_panels: false }
     }
 
     /// Like [`listing`](Self::listing), but the sections of closed panels are only previews, and Redis has no keys unless a slot is shown.

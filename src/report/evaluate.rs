@@ -260,6 +260,6 @@ fn shared_sections(
 /// The Redis section with only the cluster and the user's commands.
 fn redis_without_keys(scenario: &Scenario, budget: &Budget) -> Resumable<RedisReport> {
     let no_placements = None;
-    let no_listed_keys = 0..0;
+    let no_listed_keys = 0;
     redis::report(scenario, no_placements, no_listed_keys, budget).map(|(redis, _)| redis)
 }

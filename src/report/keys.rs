@@ -22,7 +22,7 @@ use crate::report::kind::{MappingLayout, PlacementKind};
 use crate::{
     cache::Resumable,
     partitioner::{Partitioner, Rule, catalog::facts::common_defaults},
-    scenario::{Scenario, Table},
+    scenario::Scenario,
 };
 
 /// The scenario's keys with their partitions, and totals for all keys. The *heaviest* keys are those with the most
@@ -206,19 +206,19 @@ impl RowKind {
             Self::Key
         }
     }
+}
 
-    /// The values of [`KeyRow::key`] and [`KeyRow::key_b`].
-    fn labels(self, table: &Table, placed: &Placed) -> [Option<String>; 2] {
-        let row = placed.id as usize;
-        match self {
-            Self::Key => [Some(label(placed.key)), None],
-            Self::KeyPair => [table.cell(row, 0).map(label), table.cell(row, 1).map(label)],
-            Self::RecordCount => [table.counted_key(row).map(label), None],
-        }
+/// The bytes that [`KeyRow::key`] and [`KeyRow::key_b`] are the labels of.
+pub(super) fn names(scenario: &Scenario, row: usize) -> [Option<&[u8]>; 2] {
+    let table = &scenario.rows;
+    match RowKind::of(scenario) {
+        RowKind::Key => [table.cell(row, 0), None],
+        RowKind::KeyPair => [table.cell(row, 0), table.cell(row, 1)],
+        RowKind::RecordCount => [table.counted_key(row), None],
     }
 }
 
-/// Lists the heaviest keys, or the page of them that the options select.
+/// Lists the heaviest keys.
 ///
 /// `owners` has the consumer of each partition of topics A and B. `with_exact_bytes` fills [`KeyRow::name`].
 pub(super) fn report(context: &Context, owners: &Owners, with_exact_bytes: bool) -> Resumable<Keys> {
@@ -226,11 +226,9 @@ pub(super) fn report(context: &Context, owners: &Owners, with_exact_bytes: bool)
     let mut rows = ranked_rows(context, owners, with_exact_bytes)?;
     let null_key = placements.null_key_row.map(|index| row_for_null_key(scenario, index));
     let null_key_weight = null_key.as_ref().map_or(0.0, |row| row.weight);
-    if let Some(null_key) = null_key
-        && lists_null_key(context)
-    {
-        // In a full list, the null key displaces the last key. A page has no row limit, so it loses none.
-        rows.truncate(options.max_rows.saturating_sub(1));
+    if let Some(null_key) = null_key {
+        // In a full list, the null key displaces the last key.
+        rows.truncate(options.max_keys.saturating_sub(1));
         rows.push(null_key);
     }
     let row_kind = RowKind::of(scenario);
@@ -256,22 +254,23 @@ fn ranked_rows(context: &Context, owners: &Owners, with_exact_bytes: bool) -> Re
         name: if with_exact_bytes { scenario.rows.name(key.id as usize).map(Cow::into_owned) } else { None },
         ..row(placements, owners, &key)
     };
-    let page = options.keys.clone();
-    let ranks = page.unwrap_or(0..options.max_rows);
-    let ranked = placements.ranked();
-    let keys_with_rank = (ranks.start..).zip(ranked.keys_from(ranks.start));
-    Ok(keys_with_rank.take(ranks.len()).map(key_row).collect())
+    Ok(placements.ranked().keys().enumerate().take(options.max_keys).map(key_row).collect())
 }
 
 /// A key's row, without its colour and its exact bytes.
-pub(super) fn row(placements: &Placements, [owners_a, owners_b]: &Owners, key: &Placed) -> KeyRow {
+pub(super) fn row(placements: &Placements, owners: &Owners, key: &Placed) -> KeyRow {
+    let [label_a, label_b] = names(placements.scenario, key.id as usize).map(|name| name.map(label));
+    KeyRow { key: label_a, key_b: label_b, ..unnamed_row(placements, owners, key) }
+}
+
+/// The same without labels.
+pub(super) fn unnamed_row(placements: &Placements, [owners_a, owners_b]: &Owners, key: &Placed) -> KeyRow {
     let scenario = placements.scenario;
-    let [label_a, label_b] = RowKind::of(scenario).labels(&scenario.rows, key);
     let thousandths = key.weight;
     KeyRow {
         id: key.id,
-        key: label_a,
-        key_b: label_b,
+        key: None,
+        key_b: None,
         weight: weight(thousandths),
         share: if key.is_skipped() { None } else { share(thousandths, placements.total_weight) },
         // A pair's key can be null in one topic. It may then have a partition to display, but `partition` is `None`, so it gets no
@@ -286,13 +285,6 @@ pub(super) fn row(placements: &Placements, [owners_a, owners_b]: &Owners, key: &
         hue: None,
         name: None,
     }
-}
-
-/// Whether the list has a place for the null key. It ranks after all other keys, and a page has it only if it includes that rank.
-fn lists_null_key(context: &Context) -> bool {
-    let Some(page) = &context.options.keys else { return true };
-    let number_of_other_keys = context.placements.keys as usize;
-    page.contains(&number_of_other_keys)
 }
 
 /// The result for the records with a null key, which are at `index` in the table of keys.

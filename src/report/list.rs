@@ -1,4 +1,4 @@
-//! Lists the keys of a partition, however many keys the scenario has. The page's key list is in `window`.
+//! Lists all keys or those of a partition, however many the scenario has. The page's key list is in `window`.
 
 use alloc::{borrow::Cow, rc::Rc, vec::Vec};
 use core::ops::{Range, RangeInclusive};
@@ -8,6 +8,7 @@ use super::{
     consumers::Owners,
     evidence::Weighted,
     keys,
+    panel::change::before_and_after_scenario,
     placed::{Routing, fixed_partition},
     weight,
 };
@@ -35,21 +36,13 @@ type Partitions = [Option<RangeInclusive<u32>>; 2];
 /// assert!(keys.rows.iter().all(|row| row.a == Some(3)));
 /// ```
 pub fn keys_on(scenario: &Scenario, topic: TopicId, partition: u32, ranks: Range<usize>) -> Keys {
-    let mut scenario = Cow::Borrowed(scenario);
-    if scenario.single {
-        scenario.to_mut().mirror();
-    }
-    Budget::unlimited(|budget| {
-        let weighted = Weighted::of(&scenario, budget)?;
-        let scenario = weighted.as_ref().map_or(&*scenario, |weighted| &weighted.scenario);
-        let placements = Placements::new(scenario, budget)?;
-        let partitions = TopicId::PAIR.map(|id| (id == topic).then_some(partition..=partition));
-        let ids = if TopicId::PAIR.contains(&topic) { in_partitions(&placements, &partitions)? } else { Rc::default() };
+    with_placements(scenario, false, |placements| {
+        let (scenario, ids) = (placements.scenario, listed(placements, Some((topic, partition)))?);
         let null_key = placements.null_key_row.filter(|row| ids.last() == Some(&(*row as u32)));
         let with_key = &ids[..ids.len() - usize::from(null_key.is_some())];
         let weight_of = |row: usize| scenario.rows.weight(row).thousandths();
         let listed = ids.iter().skip(ranks.start).take(ranks.len());
-        let rows: Vec<_> = listed.map(|id| row(&placements, &Owners::default(), *id)).collect();
+        let rows: Vec<_> = listed.map(|id| row(placements, &Owners::default(), *id)).collect();
         let counted = scenario.data.counted().is_some();
         Ok(Keys {
             more: (ids.len() - rows.len()) as u32,
@@ -62,6 +55,66 @@ pub fn keys_on(scenario: &Scenario, topic: TopicId, partition: u32, ranks: Range
             has_only_record_counts: counted,
         })
     })
+}
+
+/// A key with its exact bytes, in place of the row's labels.
+#[cfg(feature = "say")]
+pub(crate) struct ExactKey<'a> {
+    pub row: KeyRow,
+    /// The bytes of [`KeyRow::key`] and [`KeyRow::key_b`].
+    pub names: [Option<&'a [u8]>; 2],
+    /// Its text in topics A and B; `None` for the null key.
+    pub in_topics: Option<[&'a [u8]; 2]>,
+}
+
+/// Visits a range of all keys or of a partition's, in the order of [`Keys::rows`], and returns their number.
+#[cfg(feature = "say")]
+pub(crate) fn visit_keys(
+    scenario: &Scenario,
+    is_change: bool,
+    partition: Option<(TopicId, u32)>,
+    ranks: Range<usize>,
+    visit: &mut dyn FnMut(&ExactKey),
+) -> usize {
+    with_placements(scenario, is_change, |placements| {
+        let (scenario, ids, owners) = (placements.scenario, listed(placements, partition)?, Owners::default());
+        let ids = &ids[ranks.start.min(ids.len())..ranks.end.min(ids.len())];
+        for &id in ids {
+            let key = placements.get(id);
+            visit(&ExactKey {
+                row: key.as_ref().map_or_else(
+                    || keys::row_for_null_key(scenario, id as usize),
+                    |key| keys::unnamed_row(placements, &owners, key),
+                ),
+                names: key.map_or([None; 2], |_| keys::names(scenario, id as usize)),
+                in_topics: key.map(|key| [key.key, key.key_b]),
+            });
+        }
+        Ok(ids.len())
+    })
+}
+
+/// Runs a computation on the placements of a scenario, or of its topic before and after a change.
+fn with_placements<T>(scenario: &Scenario, is_change: bool, mut compute: impl FnMut(&Placements) -> Resumable<T>) -> T {
+    let mut scenario = Cow::Borrowed(scenario);
+    if scenario.single {
+        scenario.to_mut().mirror();
+    }
+    Budget::unlimited(|budget| {
+        let weighted = Weighted::of(&scenario, budget)?;
+        let scenario = weighted.as_ref().map_or(&*scenario, |weighted| &weighted.scenario);
+        let change = is_change.then(|| before_and_after_scenario(scenario, budget)).transpose()?;
+        compute(&Placements::new(change.as_ref().unwrap_or(scenario), budget)?)
+    })
+}
+
+/// All rows, or those of one partition.
+fn listed(placements: &Placements, partition: Option<(TopicId, u32)>) -> Resumable<Rc<Vec<u32>>> {
+    if partition.is_some_and(|(topic, _)| !TopicId::PAIR.contains(&topic)) {
+        return Ok(Rc::default());
+    }
+    let range_in = |id| partition.filter(|(topic, _)| *topic == id).map(|(_, partition)| partition..=partition);
+    in_partitions(placements, &TopicId::PAIR.map(range_in))
 }
 
 fn row(placements: &Placements, owners: &Owners, id: u32) -> KeyRow {

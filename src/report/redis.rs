@@ -23,7 +23,6 @@ use crate::{
 pub(crate) mod beside;
 mod blocks;
 mod command;
-mod counter;
 mod difference;
 #[cfg(feature = "say")]
 mod example;
@@ -197,7 +196,7 @@ pub struct RedisKey {
 pub(super) fn report(
     scenario: &Scenario,
     placements: Option<&Placements>,
-    page: Range<usize>,
+    max_keys: usize,
     budget: &Budget,
 ) -> Resumable<(RedisReport, Vec<Option<f64>>)> {
     // For literal keys, these settings have a single pattern that adds nothing.
@@ -222,11 +221,11 @@ pub(super) fn report(
         same_master_only = count_same_master_only(table, current, &cluster, &owners, placements)?;
         example = placements.pinned().or(default_example_key(table, current, placements)?);
     }
-    let keys_ranked = |ranks: Range<usize>| -> Vec<Placed> {
+    let keys_ranked = |count: usize| -> Vec<Placed> {
         let Some(placements) = placements else { return Vec::new() };
-        placements.ranked().keys_from(ranks.start).take(ranks.len()).collect()
+        placements.ranked().keys().take(count).collect()
     };
-    let (input_keys, heaviest) = (placements.map_or(0, |placements| placements.keys), keys_ranked(0..FIX_CANDIDATES));
+    let (input_keys, heaviest) = (placements.map_or(0, |placements| placements.keys), keys_ranked(FIX_CANDIDATES));
     let has_weight = |(placements, key): (&Placements, &Placed)| placements.rows.weight(key.id as usize) != Weight::ONE;
     let is_untagged = !current.has_hash_tag;
     let is_always_split = input_keys > 0 && current.load.input_keys_in_one_slot == 0;
@@ -253,8 +252,8 @@ pub(super) fn report(
         never: is_always_split && is_untagged,
         xor: if is_untagged { current.xor.constant() } else { None },
         tagged_example: tagged_mget(table, &heaviest),
-        more: (input_keys as usize).saturating_sub(page.end) as u32,
-        rows: keys_ranked(page).iter().map(row_of).collect(),
+        more: (input_keys as usize).saturating_sub(max_keys) as u32,
+        rows: keys_ranked(max_keys).iter().map(row_of).collect(),
         drawn: input_keys.min(MAX_DRAWN as u32),
         example: example.as_ref().map(row_of),
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),

@@ -3,12 +3,16 @@
 //! `Placements` covers only topics A and B as configured. This module serves further topics, and candidates for another key or salt. A
 //! *salt* spreads a key over several *buckets* by appending `-0`, `-1` and so on.
 
-use alloc::{rc::Rc, vec::Vec};
+use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
 use core::ops::Range;
 
-use super::{load::overall::FixedPart, placed::fixed_partition};
+use super::{
+    load::{overall::FixedPart, taken::TakenBuckets},
+    placed::fixed_partition,
+};
 use crate::{
     cache::{Budget, Job, Resumable},
+    order::tree_of,
     partitioner::{PartitionCount, Placement},
     scenario::{
         Table, Topic, Weight,
@@ -17,6 +21,9 @@ use crate::{
     },
     skew,
 };
+
+/// For all salted keys together, since each number of buckets hashes them all.
+const MAX_BUCKETS_TRIED: usize = 80_000;
 
 /// A topic's traffic by partition. Weights are in thousandths.
 #[derive(Clone)]
@@ -51,11 +58,8 @@ impl<'a> SaltTrial<'a> {
         table.sort(budget)?;
         let hashed = table.hashed(topic, 0, budget)?;
         let mut rest = Rc::unwrap_or_clone(Routed::sum_unsalted(&table, &hashed, topic.partitions, budget)?);
-        let salted_rows: Vec<_> = if topic.keyed.hot_only {
-            keyed::hot_rows(&table, topic.partitions).collect()
-        } else {
-            (0..table.len()).filter(|row| hashed.has_key(*row)).collect()
-        };
+        // With more, not even one bucket is tried.
+        let salted_rows: Vec<_> = salted_rows(&table, topic).take(MAX_BUCKETS_TRIED + 1).collect();
         for &row in &salted_rows {
             let weight = table.weight(row).thousandths();
             rest.update(hashed.placement(row, topic.partitions), |total| total.saturating_sub(weight));
@@ -65,9 +69,12 @@ impl<'a> SaltTrial<'a> {
 
     /// The most buckets to try; 0 if no key is split.
     pub fn max_buckets(&self) -> u32 {
-        /// For all salted keys together, since each number of buckets hashes them all.
-        const MAX_BUCKETS_TRIED: usize = 80_000;
         MAX_BUCKETS_TRIED.checked_div(self.salted_rows.len()).unwrap_or(0).min(keyed::MAX_SALT as usize) as u32
+    }
+
+    /// The work of [`skew`](Self::skew).
+    pub fn cost(&self, buckets: u32) -> usize {
+        self.salted_rows.len() * buckets as usize + self.rest.load.partitions.len()
     }
 
     /// The skew of all traffic with this many buckets, which is 1 without any fixed partition; `None` if the key format rejects a bucket.
@@ -85,6 +92,13 @@ impl<'a> SaltTrial<'a> {
         let all = traffic.with_null_keys(self.topic);
         (!is_rejected).then(|| all.load.max_over_mean().map_or(1.0, |ratio| all.fixed_part().ratio(ratio)))
     }
+}
+
+/// The rows of the keys that a topic's salt splits. The table must be sorted, since this cannot pause.
+fn salted_rows<'a>(table: &'a Table, topic: &Topic) -> impl Iterator<Item = usize> + use<'a> {
+    let hot = topic.keyed.hot_only.then(|| keyed::hot_rows(table, topic.partitions));
+    let all = hot.is_none().then(|| (0..table.len()).filter(|row| table.cell(*row, 0).is_some()));
+    hot.into_iter().flatten().chain(all.into_iter().flatten())
 }
 
 impl Routed {
@@ -143,7 +157,6 @@ impl Routed {
             salts_only_hot_keys: bool,
         }
         static SALTED: Job<CacheKey, Routed> = Job::with_cache_size(8);
-        // `keyed::salted` needs the keys sorted by weight to find the hot ones. It cannot pause, so sort them here.
         table.sort(budget)?;
         let count = topic.partitions;
         let cache_key = CacheKey {
@@ -152,21 +165,24 @@ impl Routed {
             buckets: topic.keyed.salt,
             salts_only_hot_keys: topic.keyed.hot_only,
         };
-        SALTED.once((table.cache(), cache_key), budget, table.len(), || {
-            let mut traffic = self.clone();
-            let serializer = topic.serializer();
-            let place = |key: &[u8]| Some(topic.place(Some(&serializer.bytes(key).ok()?)));
-            // `salted` visits each salted key and then its buckets, and returns the change in the number of distinct keys.
-            let added_keys = keyed::salted(table, &topic.keyed, count, |row, bucket_key, weight| {
-                let weight = weight.thousandths();
-                match bucket_key {
-                    // The first call for a key has its whole weight, which leaves the unsalted key's partition.
-                    None => traffic.update(hashed.placement(row, count), |total| total.saturating_sub(weight)),
-                    // Each further call has one bucket, such as `BBCA-0`, with its part of the weight.
-                    Some(bucket_key) => traffic.update(place(bucket_key), |total| total.saturating_add(weight)),
-                }
-            });
-            traffic.keys += added_keys;
+        let rows = || salted_rows(table, topic);
+        SALTED.once((table.cache(), cache_key), budget, rows().count() * topic.keyed.salt as usize, || {
+            // An unsalted key that has the name of a bucket is no further key. Buckets of two keys never have one name.
+            let taken = topic.keyed.hot_only.then(|| TakenBuckets::of(table, budget)).transpose()?;
+            let hot: BTreeSet<_> = tree_of(rows().take_while(|_| taken.is_some()).map(|row| table.cell(row, 0)));
+            let (mut traffic, serializer) = (self.clone(), topic.serializer());
+            for row in rows() {
+                let weight = table.weight(row);
+                traffic.update(hashed.placement(row, count), |total| total.saturating_sub(weight.thousandths()));
+                traffic.keys -= 1;
+                let mut taken = taken.as_ref().and_then(|taken| taken.by_row.get(&row).copied()).unwrap_or(0);
+                keyed::each_bucket(table.cell(row, 0).unwrap_or_default(), weight, topic.keyed.salt, |key, weight| {
+                    let placement = serializer.bytes(key).ok().map(|bytes| topic.place(Some(&bytes)));
+                    traffic.update(placement, |total| total.saturating_add(weight.thousandths()));
+                    traffic.keys += i64::from(taken & 1 == 0 || hot.contains(&Some(key)));
+                    taken >>= 1;
+                });
+            }
             Ok(traffic)
         })
     }

@@ -140,7 +140,7 @@ fn traced_key<'a>(scenario: &'a Scenario, placements: &'a Placements) -> Option<
     if let Some(key) = scenario.yours.as_deref().filter(|_| scenario.view.panel == Panel::Trace) {
         return Some((YourKey::ID, [key; 2]));
     }
-    let heaviest_accepted = || placements.ranked().keys().find(|key| !key.is_skipped());
+    let heaviest_accepted = || placements.accepted().next();
     let key = placements.pinned().or_else(heaviest_accepted).or_else(|| placements.first_in_input())?;
     Some((key.id, [key.key, key.key_b]))
 }

@@ -32,9 +32,6 @@ use crate::{
     tone::Tone,
 };
 
-/// The ids of the tables that have one row per key. The panels define the tables, so a new one must be added here by hand.
-const TABLES_WITH_ROW_PER_KEY: [&str; 5] = ["mapping", "change", "redis", "redis-keys", "redis-renames"];
-
 impl Voice<'_> {
     /// The headline: the result of the [open panel](crate::scenario::Panel) and its explanation.
     #[doc(alias = "headline")]
@@ -249,13 +246,6 @@ impl Voice<'_> {
     /// Like [`part_of_table`](Self::part_of_table), with the number behind each numeric cell for sorting.
     pub(crate) fn sortable_table(&self, id: &str, rows: Range<usize>) -> Option<SortableTable> {
         build_table(self, id, rows).map(Table::finish)
-    }
-
-    /// Whether the table with this [id](SaidTable::id) has one row per key. Export such a table in pages with
-    /// [`compute`](crate::report::compute).
-    #[doc(hidden)]
-    pub fn lists_keys(id: &str) -> bool {
-        TABLES_WITH_ROW_PER_KEY.contains(&id)
     }
 
     /// The first table of the [open panel](crate::scenario::Panel), limited to `rows` rows; `None` if it has no table. [`SaidTable::more`]

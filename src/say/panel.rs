@@ -21,7 +21,7 @@ use crate::{
 };
 
 mod alignment;
-mod change;
+pub(super) mod change;
 pub(super) mod cluster_output;
 pub(super) mod consumers;
 pub(super) mod lag;

@@ -7,9 +7,11 @@ use super::Text;
 
 mod builder;
 mod row;
+mod value;
 
 pub(super) use builder::{Table, TableBuilder};
 pub(super) use row::{Cell, Highlight, Row};
+pub(super) use value::Value;
 
 /// A localized table with formatted cells. Returned by [`Voice::table`](super::Voice::table).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -2,16 +2,13 @@
 //!
 //! Every topic takes its keys from [`Scenario::data`], so a row has two keys if topics A and B have different key columns or salts.
 
-use alloc::{
-    rc::Rc,
-    string::{String, ToString},
-    vec::Vec,
-};
+use alloc::{collections::BTreeSet, rc::Rc, string::String, vec::Vec};
 
 use super::{Issue, Scenario, Table, Topic, TopicId, Weight, issue};
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::keys::exceeds_mean,
+    order::tree_of,
     partitioner::PartitionCount,
 };
 
@@ -74,7 +71,7 @@ struct Side {
     columns: Vec<usize>,
     salt: u32,
     /// Keys that are salted, where not all are.
-    hot: Option<Vec<Vec<u8>>>,
+    hot: Option<BTreeSet<Vec<u8>>>,
 }
 
 impl Side {
@@ -96,31 +93,37 @@ impl Side {
 
     /// Whether the salt could split a key, or give another key its name.
     fn affects(&self, key: Option<&[u8]>) -> bool {
-        let starts_hot = |key: &[u8]| self.hot.as_ref().is_none_or(|hot| hot.iter().any(|hot| key.starts_with(hot)));
-        self.salt > 1 && key.is_some_and(starts_hot)
+        self.buckets(key) > 1 || key.is_some_and(|key| self.is_bucket(key))
     }
 
     /// Whether a key is the name of a bucket of a hot key.
     fn is_bucket(&self, key: &[u8]) -> bool {
         let Some(hot) = self.hot.as_ref() else { return false };
-        hot.iter().any(|hot| {
-            let number = key.strip_prefix(&hot[..]).and_then(|rest| rest.strip_prefix(b"-"));
-            number.is_some_and(|number| (0..self.salt).any(|bucket| bucket.to_string().as_bytes() == number))
-        })
+        split_suffix(key).is_some_and(|(name, bucket)| bucket < self.salt && hot.contains(name))
     }
 
     /// How many buckets this key has.
     fn buckets(&self, key: Option<&[u8]>) -> u32 {
-        let salted = key.is_some_and(|key| self.hot.as_ref().is_none_or(|hot| hot.iter().any(|one| one == key)));
+        let salted = key.is_some_and(|key| self.hot.as_ref().is_none_or(|hot| hot.contains(key)));
         if salted { self.salt.max(1) } else { 1 }
     }
+}
+
+/// A bucket's key and number; `None` if no salt gives this name.
+pub(crate) fn split_suffix(bucket: &[u8]) -> Option<(&[u8], u32)> {
+    let (name, number) = match *bucket {
+        [ref name @ .., b'-', ones @ b'0'..=b'9'] => (name, ones - b'0'),
+        [ref name @ .., b'-', tens @ b'1'..=b'9', ones @ b'0'..=b'9'] => (name, 10 * (tens - b'0') + ones - b'0'),
+        _ => return None,
+    };
+    Some((name, number.into())).filter(|(_, number)| *number < MAX_SALT)
 }
 
 /// Adds the number of its bucket to a key that is salted.
 fn salt(key: &mut Vec<u8>, buckets: u32, bucket: u32) {
     if buckets > 1 {
         key.push(b'-');
-        key.extend_from_slice(bucket.to_string().as_bytes());
+        key.extend_from_slice(itoa::Buffer::new().format(bucket).as_bytes());
     }
 }
 
@@ -268,7 +271,7 @@ fn side(data: &Table, keyed: &Keyed, partitions: PartitionCount) -> Side {
                 &*plain
             };
             let hot = hot_rows(keys, partitions).filter_map(|row| keys.cell(row, 0));
-            side.hot = Some(hot.map(<[u8]>::to_vec).collect());
+            side.hot = Some(tree_of(hot.map(<[u8]>::to_vec)));
         }
         side.salt = keyed.salt;
     }
@@ -351,40 +354,11 @@ fn split(weight: Weight, parts: u32) -> impl Iterator<Item = Weight> {
 }
 
 /// Visits the salted keys of a key, with their weights.
-pub(crate) fn each_bucket(key: &[u8], weight: Weight, buckets: u32, visit: &mut dyn FnMut(&[u8], Weight)) {
+pub(crate) fn each_bucket(key: &[u8], weight: Weight, buckets: u32, mut visit: impl FnMut(&[u8], Weight)) {
     let mut salted = key.to_vec();
     for (bucket, weight) in (0..).zip(split(weight, buckets)) {
         salted.truncate(key.len());
         salt(&mut salted, buckets, bucket);
         visit(&salted, weight);
     }
-}
-
-/// What a salt makes of a table of keys; how many more different keys there are then.
-///
-/// `take` is given the row of each key that is salted and its weight with `None`, then with each of its buckets and that one's.
-pub(crate) fn salted(
-    plain: &Table,
-    keyed: &Keyed,
-    partitions: PartitionCount,
-    mut take: impl FnMut(usize, Option<&[u8]>, Weight),
-) -> i64 {
-    let side = side(plain, &Keyed { columns: Vec::new(), ..*keyed }, partitions);
-    let mut more = 0;
-    if side.salt == 0 || side.hot.as_ref().is_some_and(Vec::is_empty) {
-        return more;
-    }
-    for (row, (key, weight)) in plain.rows().enumerate() {
-        let Some(key) = key else { continue };
-        let buckets = side.buckets(Some(key));
-        if buckets == 1 {
-            // One that reads like a bucket of another key is no further one. Buckets of two keys never read alike.
-            more -= i64::from(side.is_bucket(key));
-            continue;
-        }
-        more += i64::from(buckets) - 1;
-        take(row, None, weight);
-        each_bucket(key, weight, buckets, &mut |key, weight| take(row, Some(key), weight));
-    }
-    more
 }

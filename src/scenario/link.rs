@@ -76,7 +76,7 @@ pub(crate) use imported::Imported;
 pub use imported::without_imported;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) use topics::ONLY_TOPIC;
-pub use write::{write, write_whole};
+pub use write::write;
 
 /// How a link begins.
 pub(super) const VERSION: &str = "v1:";

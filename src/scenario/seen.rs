@@ -249,12 +249,30 @@ impl Given {
         Self { rows: Some((rows, Vec::new())), seen: Vec::new() }
     }
 
+    /// Encodes a scenario's keys and observed records, for a page that is saved with a link that cannot hold them.
+    #[doc(hidden)]
+    pub fn encode(scenario: &super::Scenario) -> Vec<u8> {
+        let encode = |table: &Table| (!table.is_empty()).then(|| table.to_bytes());
+        let mut parts: Vec<_> = scenario.topics().map(|(id, _)| encode(scenario.records_of(id).table())).collect();
+        parts.resize(parts.len().max(2), None);
+        parts.insert(2, encode(scenario.literal_data()).filter(|_| scenario.drawn.is_none()));
+        let length = |part: &Option<Vec<u8>>| part.as_ref().map_or(u32::MAX, |part| part.len() as u32).to_le_bytes();
+        let mut bytes = Vec::from(MAGIC);
+        bytes.extend(parts[..3].iter().flat_map(length));
+        for (index, part) in parts.iter().enumerate() {
+            bytes.extend((index >= 3).then(|| length(part)).into_iter().flatten());
+            bytes.extend_from_slice(part.as_deref().unwrap_or_default());
+        }
+        bytes
+    }
+
     /// Decodes rows and observed records from bytes.
     ///
     /// The format is `CPG1`, three little-endian 32-bit lengths, and three parts of those lengths: the observed records of topic A and of
     /// topic B as [tables](Table::from_bytes), then the rows as a table or as [lines](super::rows). A length of 2^32 - 1 marks an absent
     /// part. The records of further topics follow, each as such a length and a table. Input that does not start with `CPG1` is read as rows.
-    pub(crate) fn from_bytes(bytes: &[u8]) -> Self {
+    #[doc(hidden)]
+    pub fn from_bytes(bytes: &[u8]) -> Self {
         let rows = |bytes: &[u8]| {
             let (table, issues) =
                 Table::from_bytes(bytes).map_or_else(|| super::rows::read(bytes), |table| (table, Vec::new()));

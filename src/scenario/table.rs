@@ -2,6 +2,7 @@
 
 use alloc::{
     borrow::Cow,
+    boxed::Box,
     rc::Rc,
     string::{String, ToString},
     vec,
@@ -45,8 +46,12 @@ pub struct Table {
     weights: Vec<Weight>,
     pub(super) others: Others,
     pub(crate) notes: ColumnNotes,
-    derived: Derived,
+    derived: Lazy,
 }
+
+/// Empty until it is used, so that clearing it for each new row costs nothing.
+#[derive(Default)]
+struct Lazy(OnceCell<Box<Derived>>);
 
 /// Results that follow from the rows. They are no part of the table's value, and a copy starts without them.
 #[derive(Default)]
@@ -61,25 +66,25 @@ struct Derived {
     described: OnceCell<Described>,
 }
 
-impl Clone for Derived {
+impl Clone for Lazy {
     fn clone(&self) -> Self {
         Self::default()
     }
 }
 
-impl core::fmt::Debug for Derived {
+impl core::fmt::Debug for Lazy {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
         f.write_str("..")
     }
 }
 
-impl PartialEq for Derived {
+impl PartialEq for Lazy {
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
-impl Eq for Derived {}
+impl Eq for Lazy {}
 
 /// A key and its traffic. Collect an iterator of these to build a [`Table`] with one column.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -114,7 +119,11 @@ impl Table {
     /// The same columns with these rows, which are given as they are stored.
     #[cfg(feature = "data")]
     pub(crate) fn with_rows(self, cells: Vec<u8>, ends: Vec<u32>, weights: Vec<Weight>) -> Self {
-        Self { cells, ends, weights, derived: Derived::default(), ..self }
+        Self { cells, ends, weights, derived: Lazy::default(), ..self }
+    }
+
+    fn derived(&self) -> &Derived {
+        self.derived.0.get_or_init(Box::default)
     }
 
     /// A copy with other candidate key columns.
@@ -124,13 +133,13 @@ impl Table {
 
     /// A copy with a new weight for each row, whose keys are not hashed again.
     pub(super) fn reweighted(self: &Rc<Self>, weights: Vec<Weight>) -> Self {
-        let derived = Derived { same_keys: Some(Rc::clone(self)), ..Derived::default() };
+        let derived = Lazy(Box::new(Derived { same_keys: Some(Rc::clone(self)), ..Derived::default() }).into());
         Self { cells: self.cells.clone(), ends: self.ends.clone(), weights, derived, ..Self::of(self.columns.clone()) }
     }
 
     /// The table that this one was [reweighted](Self::reweighted) from, or else itself.
     pub(super) fn before_reweighting(&self) -> &Self {
-        self.derived.same_keys.as_deref().unwrap_or(self)
+        self.derived().same_keys.as_deref().unwrap_or(self)
     }
 
     /// The cache for results that do not depend on the weights.
@@ -138,8 +147,8 @@ impl Table {
         self.before_reweighting().cache()
     }
 
-    pub(super) const fn described(&self) -> &OnceCell<Described> {
-        &self.derived.described
+    pub(super) fn described(&self) -> &OnceCell<Described> {
+        &self.derived().described
     }
 
     /// Makes room for this many more rows of one column, and their bytes.
@@ -151,7 +160,7 @@ impl Table {
 
     /// The total weight of all rows, and of those whose first cell is not null, in thousandths.
     pub(crate) fn total_weights(&self) -> [u64; 2] {
-        *self.derived.totals.get_or_init(|| {
+        *self.derived().totals.get_or_init(|| {
             let firsts = self.ends.iter().step_by(self.columns.len().max(1));
             self.weights.iter().zip(firsts).fold([0, 0], |[all, keyed]: [u64; 2], (weight, end)| {
                 let weight = weight.thousandths();
@@ -181,7 +190,7 @@ impl Table {
         self.cells.extend_from_slice(&other.cells[from as usize..offset(rows.end) as usize]);
         self.ends.extend(other.ends[rows.start * width..rows.end * width].iter().map(|end| end - from + to));
         self.weights.extend_from_slice(&other.weights[rows]);
-        self.derived = Derived::default();
+        self.derived.0.take();
     }
 
     fn push_cell(&mut self, cell: Option<&[u8]>) {
@@ -191,7 +200,7 @@ impl Table {
 
     fn end_row(&mut self, weight: Weight) {
         self.weights.push(weight);
-        self.derived = Derived::default();
+        self.derived.0.take();
     }
 
     /// The number of rows.
@@ -240,7 +249,7 @@ impl Table {
     /// [`Self::by_weight`] within a budget.
     pub(crate) fn sort(&self, budget: &Budget) -> Resumable<&[u32]> {
         static SORT: Job<(), Sorting> = Job::with_cache_size(1);
-        let order = &self.derived.by_weight;
+        let order = &self.derived().by_weight;
         if order.get().is_none() {
             let start = || {
                 budget.spend(self.len())?;
@@ -255,8 +264,8 @@ impl Table {
         Ok(order.get().map_or(&[], |order| order))
     }
 
-    pub(crate) const fn cache(&self) -> &Cache {
-        &self.derived.cache
+    pub(crate) fn cache(&self) -> &Cache {
+        &self.derived().cache
     }
 
     /// Iterates over each row's first cell (`None` if null) and weight. In a table with one column, these are the keys and their traffic.
@@ -340,7 +349,6 @@ impl Table {
     }
 
     /// The inverse of [`from_bytes`](Self::from_bytes).
-    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
     pub(crate) fn to_bytes(&self) -> Vec<u8> {
         let length = |length: usize| (length as u32).to_le_bytes();
         let mut bytes = [MAGIC, &length(self.columns.len()), &length(self.len())].concat();

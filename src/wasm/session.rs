@@ -146,7 +146,7 @@ impl Session {
     pub fn whole(&mut self, link: &str) -> View {
         let (scenario, _) = Budget::unlimited(|budget| self.read(link, budget));
         let report = with_rates(&scenario, self.assumes_rates, |complete| {
-            report::compute(complete, &[], &report::Options::part(0..report::MAX_ROWS))
+            report::compute(complete, &[], &report::Options::export(report::MAX_ROWS))
         });
         self.view(Rc::new(scenario), report, Request { listed: report::MAX_ROWS, ..Request::default() })
     }

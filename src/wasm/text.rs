@@ -7,9 +7,9 @@ use wasm_bindgen::prelude::*;
 
 use super::{Language, View, all};
 use crate::{
-    report::{self, Pick},
+    report::Pick,
     say::{
-        CsvForm, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
+        CsvForm, CsvPart, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
         caption::SaidCaption,
         companion::Companion,
         fix::ways::{self, Way},
@@ -142,15 +142,9 @@ impl View {
     /// The view must come from `Session.whole`. `for_sheets` escapes cells that a spreadsheet would treat as formulas.
     pub fn csv(&self, language: &Language, id: &str, from: u32, to: u32, for_sheets: bool) -> Option<Vec<u8>> {
         let words = language.0.for_programs();
-        let rows = from as usize..to as usize;
-        let by_keys =
-            Voice::lists_keys(id).then(|| report::compute(&self.scenario, &[], &report::Options::part(rows.clone())));
-        let voice = Voice::new(by_keys.as_ref().unwrap_or(&self.report), &words).conditional().with_whole_names();
-        let table = voice.part_of_table(id, if by_keys.is_some() { 0..usize::MAX } else { rows })?;
-        let exact = |row: usize| self.scenario.rows.name(row);
-        let form = CsvForm { line_end: "\r\n", for_sheets };
-        let has_rows = !table.rows.is_empty() || by_keys.is_some() && (from as usize) < self.scenario.rows.len();
-        (from == 0 || has_rows).then(|| voice.csv(&table, from == 0, &exact, form))
+        let part = CsvPart { rows: from as usize..to as usize, ..CsvPart::whole(id) };
+        let voice = Voice::new(&self.report, &words).conditional().with_whole_names();
+        voice.csv(&self.scenario, &part, CsvForm { line_end: "\r\n", for_sheets })
     }
 
     /// The table with this id; `undefined` if there is none. Tables that can be very long are limited to rows `from..to`.

@@ -13,6 +13,7 @@ import { plan } from './plan.mjs';
 import { replay } from './records.mjs';
 import { steps } from './step.mjs';
 import { tasks } from './tasks.mjs';
+import { wide } from './wide.mjs';
 
 const ORIGIN = 'http://localhost';
 const ROOT = new URL('../../', import.meta.url);
@@ -50,6 +51,7 @@ export async function browser() {
     plan: () => plan(chrome),
     replay: () => replay(chrome),
     tasks: () => tasks(chrome),
+    wide: () => wide(chrome),
     close: () => chrome.close(),
   };
 }

@@ -5,11 +5,13 @@ import { availableParallelism, cpus } from 'node:os';
 
 import { browser } from './browser.mjs';
 import { cliTimes } from './cli.mjs';
+import { csvTimes } from './csv.mjs';
 import { DUMPS } from './dumps.mjs';
 import { filterTimes } from './filter.mjs';
 import { inspectTimes } from './inspect.mjs';
 import { memoryNow, partitionTimes, slotTimes } from './node.mjs';
 import { room } from './room.mjs';
+import { WIDE_HEAD, wideCells } from './wide.mjs';
 
 const { dependencies } = JSON.parse(await readFile(new URL('package.json', import.meta.url), 'utf8'));
 const named = (name) => `${name} ${dependencies[name]}`;
@@ -39,16 +41,19 @@ const filter = filterTimes(7);
 
 console.log('The CLI ...');
 const cli = await cliTimes(5);
+const exports = await csvTimes(5);
 const live = await room();
 
 const described = [];
 const page = await browser();
 const [here, bars, matrix, changes, paints, files] = [{}, {}, {}, [], {}, {}];
-const [planner, replay] = [{}, {}];
+const [planner, replay, wide] = [{}, {}, {}];
 const [panels, editing] = [[], {}];
 try {
   console.log('Edits ...');
   Object.assign(editing, await page.editing(), { steps: await page.steps() });
+  console.log('The wide benchmark ...');
+  Object.assign(wide, await page.wide());
   console.log('The planner ...');
   Object.assign(planner, await page.plan());
   console.log('A replay ...');
@@ -160,6 +165,21 @@ A fresh page is timed from the drop to the rendered chart of the key column, inc
 MiB is the renderer's peak resident memory.
 
 The CLI is timed from start to exit, and counts and partitions the keys for two topics on one core. DuckDB ${cli.version} groups them on all cores and prints the top 20.
+
+## CSV export
+
+${table(['a million keys of', '`join --csv`, ms', 'DuckDB, ms', 'speedup'], Object.entries({ plain: '15 bytes', long: '75 bytes' }).map(([name, label]) => [label, ...compared(exports[name].ours, exports[name].theirs)]))}
+
+Both read the keys, count them, and write five columns to a file, from start to exit. DuckDB's \`COPY\` runs on all cores, with its own hash in place of murmur2.
+
+## The slowest features
+
+\`tests/bench/wide.mjs\` runs every command, output format, tab and export once, on a million keys: plain (15 bytes, equal weights, 12 vs 16 partitions), long (75 bytes), with Zipf weights, and with those on 10,000 partitions.
+These are the ten worst of its ${wide.rows.length} rows, as multiples of the CLI's \`load -p 12\` on the same keys (seed ${wide.seed}).
+
+${table(WIDE_HEAD, wide.rows.slice(0, 10).map(wideCells))}
+
+The CLI is timed from start to exit, and the page by its main thread's processor time. Growth compares the plain keys with 100,000 of them, so 10 is linear. Tasks under 50 ms are omitted.
 
 ## Inspect
 

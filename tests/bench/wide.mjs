@@ -68,7 +68,15 @@ export const WIDE_HEAD = ['case', 'input', 'ms', '× `load`', 'growth', 'longest
 export function wideCells({ name, input, milliseconds, ratio, growth, block, bytes }) {
   const whole = (value) => (value ? Math.round(value).toLocaleString('en-GB') : '');
   const label = name.startsWith('page') ? name : `\`${name.replace(' --client java', '')}\``;
-  return [label, input, whole(milliseconds), ratio.toFixed(1), growth?.toFixed(1) ?? '', whole(block), whole(bytes / 2 ** 20)];
+  return [
+    label,
+    input,
+    whole(milliseconds),
+    ratio.toFixed(1),
+    growth?.toFixed(1) ?? '',
+    whole(block),
+    whole(bytes / 2 ** 20),
+  ];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

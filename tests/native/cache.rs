@@ -135,23 +135,6 @@ fn rows_of_a_link_that_is_edited_keep_what_was_prepared() {
     assert_eq!(other.data.len(), 2);
 }
 
-#[test]
-fn the_parts_of_a_list_of_keys_are_the_whole_list() {
-    let rows = (0..30).map(|n| format!("user-{n},{}", n % 4)).collect::<Vec<_>>().join(";");
-    for panel in ["panel=mapping", "panel=change&change=9", "panel=redis"] {
-        for more in ["", ";!null,7"] {
-            let scenario = read_link(&format!("v1:{panel}&rows={rows}{more}"));
-            let whole = report(&scenario, Vec::new());
-            let parts: Vec<Report> =
-                (0..5).map(|part| compute(&scenario, &[], &Options::part(part * 7..part * 7 + 7))).collect();
-            let keys: Vec<_> = parts.iter().flat_map(|part| &part.shown().keys.rows).collect();
-            assert_eq!(keys, whole.shown().keys.rows.iter().collect::<Vec<_>>());
-            let pairs: Vec<_> = parts.iter().flat_map(|part| &part.redis.rows).collect();
-            assert_eq!(pairs, whole.redis.rows.iter().collect::<Vec<_>>());
-        }
-    }
-}
-
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, cases: 64, ..ProptestConfig::default() })]
 

@@ -56,7 +56,7 @@ async function fill(file) {
 }
 
 /** @param {string} text @returns {Uint8Array<ArrayBuffer>} */
-function fromBase64(text) {
+export function fromBase64(text) {
   const native = /** @type {any} */ (Uint8Array).fromBase64?.(text);
   if (native) return native;
   const letters = atob(text);

@@ -2,7 +2,6 @@
 
 import { Before } from './before.js';
 import { engine, restart, speechOf, startsOf } from './engine.js';
-import { withoutFields } from './fields.js';
 
 /** @typedef {import('./engine.js').Engine} Engine */
 /** @typedef {import('./engine.js').Report} Report */
@@ -15,8 +14,6 @@ export const FIRST_ROWS = 48;
 export const ALL_ROWS = 1000;
 /** From so many bytes of data on it takes a task of its own to hand them over. */
 const MUCH = 4_000_000;
-/** A link of so many characters is one that a file was made with. */
-const LONG = 200_000;
 /** Before anything is worked out, what is slow of it is done for so many rows at a time, a few milliseconds each, and for so long in one task. */
 export const PART = 20_000;
 const SLICE = 12;
@@ -54,8 +51,6 @@ export class Session {
   #session = null;
   /** the data that the engine has @type {Data | null} */
   #handed = null;
-  /** whether it has the rows of a very long link */
-  #hasRows = false;
 
   /** @param {() => void} redraw */
   constructor(redraw) {
@@ -133,15 +128,9 @@ export class Session {
     if (this.#handed !== data) {
       this.#session.give(data.rows);
       this.#session.giveRecording(data.recording);
-      this.#hasRows = false;
     }
     this.#handed = data;
     return this.#session;
-  }
-
-  /** A link without the rows that the engine has of it: to hand it megabytes each time takes longer than all else. @param {string} link */
-  #short(link) {
-    return this.#hasRows && link.length > LONG ? withoutFields(link, ['rows']) : link;
   }
 
   /**
@@ -154,15 +143,8 @@ export class Session {
     const isHanded = this.#handed === data;
     const session = this.#hand(data);
     if (!isHanded && data.rows && data.rows.length >= MUCH) return false;
-    // The rows of such a link are read once, and not for each part.
-    if (!isHanded && !data.rows && link.length > LONG) {
-      session.prepare(link, 1, 1);
-      this.#hasRows = session.keep();
-      return false;
-    }
-    const asked = this.#short(link);
     let isReady;
-    do isReady = session.prepare(asked, PART, listed); while (!isReady && performance.now() - begun < SLICE);
+    do isReady = session.prepare(link, PART, listed); while (!isReady && performance.now() - begun < SLICE);
     this.#preparing += performance.now() - begun;
     return isReady;
   }
@@ -180,7 +162,7 @@ export class Session {
     const begun = performance.now();
     const isSame = link === this.#link && data === this.#handed;
     const session = this.#hand(data);
-    const view = session.evaluate(this.#short(link), listed);
+    const view = session.evaluate(link, listed);
     adjust?.(view);
     const report = view.shownReport();
     this.#complete = null;
@@ -203,7 +185,7 @@ export class Session {
    * @param {(view: View) => void} adjust
    */
   lengthen(adjust, link = this.#link) {
-    const view = this.view && link !== null && this.#session?.evaluate(this.#short(link), ALL_ROWS);
+    const view = this.view && link !== null && this.#session?.evaluate(link, ALL_ROWS);
     if (!view) return;
     adjust(view);
     this.before.follow(view, this.#view, null);
@@ -226,7 +208,7 @@ export class Session {
 
   /** Evaluates another scenario over the same keys. The caller frees it. @param {string} link */
   viewOf(link) {
-    return this.isLost ? null : (this.#session?.evaluate(this.#short(link), FIRST_ROWS) ?? null);
+    return this.isLost ? null : (this.#session?.evaluate(link, FIRST_ROWS) ?? null);
   }
 
   /** The partition of the heaviest key in a scenario that is only asked about. @param {string} link @param {'a' | 'b'} side */

@@ -7,6 +7,7 @@ import { forAddress } from '../base/imported.js';
 import { toFragment } from '../base/link.js';
 import { Kept } from './kept.js';
 import { leaveForReload, takeAfterReload } from './reload.js';
+import { savedKeys } from './saved.js';
 import { Withheld, idsIn } from './withheld.js';
 
 /** @typedef {import('../co-partition.js').CoPartition} CoPartition */
@@ -81,10 +82,10 @@ export class Address {
     const { copartition: id = null, fields } = history.state ?? {};
     const fragment = location.hash.slice(1);
     const whole = fields && this.#withheld.join(fields);
-    const beside = id === null || whole === null ? null : this.#kept.find(id);
     // A page that the CLI has saved has its scenario in the element.
-    const link = whole ?? (fragment || (history.state ? '' : this.#element.getAttribute('link') ?? ''));
-    if (!isFirst || history.state || fragment !== '') await this.#element.restore(link, beside);
+    const saved = fragment === '' && !history.state ? this.#element.getAttribute('link') : null;
+    const beside = saved ? savedKeys() : id === null || whole === null ? null : this.#kept.find(id);
+    if (!isFirst || history.state || fragment !== '' || saved) await this.#element.restore(whole ?? saved ?? fragment, beside);
     this.#opened = fragment === '' || fields ? '' : this.#element.link;
     // The name of a preset is its link once the engine has read it.
     if (/^[a-z]/.test(fragment) && !/^v\d/.test(fragment)) await this.#element.settled;
@@ -92,7 +93,7 @@ export class Address {
     this.#said = `${this.#element.link} ${id}`;
     // As long as the link that is copied, which may be shorter than the one that was opened.
     const { length } = await this.#element.shareLink();
-    if (this.#entry === entry) this.#onShown({ length, beside: Boolean(whole) || (await beside) !== null, kept: true });
+    if (this.#entry === entry) this.#onShown({ length, beside: Boolean(whole) || (!saved && (await beside) !== null), kept: true });
   }
 
   #forget() {

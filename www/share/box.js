@@ -308,34 +308,36 @@ export class ShareBox {
     if (!whole) return true;
     this.#writing = new AbortController();
     try {
-      const parts = await this.#write(csv(table, whole, forSheets ?? true), this.#writing.signal);
-      if (!parts) return true;
+      const written = await this.#write(csv(table, whole, forSheets ?? true), this.#writing.signal);
+      if (!written) return true;
       if (forSheets === undefined) {
-        // Without formulas, the two forms differ only in the byte order mark.
-        if (parts.length > 0) parts[0] = parts[0].subarray(3);
-        this.#askForm(parts.some(hasMarks) ? table : '');
+        this.#askForm(written.hasFormulas ? table : '');
         if (this.#asked) return false;
       }
-      const saved = this.#save(new Blob(/** @type {BlobPart[]} */ (parts), { type: 'text/csv;charset=utf-8' }), fileName([table, this.#exported.preset?.id, forSheets ? 'spreadsheet' : null], 'csv'));
-      if (!saved) this.#offer(await new Blob(/** @type {BlobPart[]} */ (parts)).text());
+      // Without formulas, the two forms differ only in the byte order mark.
+      const file = written.file.slice(forSheets === undefined ? 3 : 0, undefined, 'text/csv;charset=utf-8');
+      const saved = this.#save(file, fileName([table, this.#exported.preset?.id, forSheets ? 'spreadsheet' : null], 'csv'));
+      if (!saved) this.#offer(await file.text());
       return saved;
     } finally {
       whole.free();
     }
   }
 
-  /** The parts of a long file, with a pause after each; nothing once it is stopped. @param {Iterable<Uint8Array>} parts @param {AbortSignal} signal */
+  /** A long file, with a pause after each part; nothing once it is stopped. @param {Iterable<Uint8Array>} parts @param {AbortSignal} signal */
   async #write(parts, signal) {
     const { words } = this.#shown;
     const made = [];
+    let hasFormulas = false;
     for (const part of parts) {
-      made.push(part);
+      made.push(new Blob([/** @type {BlobPart} */ (part)]));
+      hasFormulas ||= hasMarks(made.length === 1 ? part.subarray(3) : part);
       this.working.goesOn(words, words.text('data.reading', { n: made.length * AT_ONCE }), () => this.#writing.abort());
       await new Promise((resume) => setTimeout(resume));
       if (signal.aborted) break;
     }
     this.working.end();
-    return signal.aborted ? null : made;
+    return signal.aborted ? null : { file: new Blob(made), hasFormulas };
   }
 }
 

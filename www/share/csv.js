@@ -10,7 +10,7 @@
  */
 
 /** Rows of a table that are written at a time. */
-export const AT_ONCE = 5000;
+export const AT_ONCE = 20_000;
 
 /** The parts of a file. @param {string} id @param {Whole} whole @param {boolean} forSheets @returns {Iterable<Uint8Array>} */
 export function* csv(id, whole, forSheets) {

@@ -1,14 +1,16 @@
-//! The page in the browser, with what was request and the keys in it.
+//! Writes a copy of the single-file page with a scenario and all its keys, and opens it.
 //!
-//! They stand in a copy of the page and not in its address: on Windows an address of a file loses what is behind its `#`, and a million
-//! keys have no room there.
+//! The address cannot hold them: Windows drops the fragment of a file's address, and a million keys do not fit.
 
 use std::borrow::Cow;
 use std::fs;
+use std::io::Write;
 use std::path::Path;
 
+use base64::{Engine, prelude::BASE64_STANDARD};
 use copartition::say::{Words, escape};
-use copartition::scenario::{Scenario, link};
+use copartition::scenario::{Given, Scenario, link};
+use flate2::{Compression, write::GzEncoder};
 
 use crate::input::files::Files;
 use crate::input::request::Request;
@@ -29,6 +31,8 @@ const PAGE: Option<&str> = None;
 
 /// Where the element begins and ends in the page.
 const ELEMENT: [&str; 2] = ["<co-partition controls=\"all\">", "</co-partition>"];
+/// The browser can pause after each block of keys.
+const BLOCK_BYTES: usize = 1 << 20;
 
 /// Opens the page, or writes it where somebody wants it.
 pub fn run(order: &args::Open) -> Result {
@@ -59,7 +63,19 @@ pub fn page(file: Option<&Path>, words: &Words) -> Result<Cow<'static, str>> {
 
 /// The page with a scenario and all its keys.
 pub fn fill(page: &str, scenario: &Scenario, words: &Words) -> Result<String> {
-    with_link(page, &link::write_whole(scenario)).ok_or_else(|| words.text("cli.notThePage").into())
+    let (link, is_complete) = link::write(scenario);
+    let mut page = with_link(page, &link).ok_or_else(|| words.text("cli.notThePage"))?;
+    if !is_complete {
+        let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
+        gzip.write_all(&Given::encode(scenario))?;
+        // `www/page/saved.js` reads these. They are no scripts, which a figure that is saved from the page would copy.
+        for block in gzip.finish()?.chunks(BLOCK_BYTES) {
+            page.push_str("<template data-keys>");
+            BASE64_STANDARD.encode_string(block, &mut page);
+            page.push_str("</template>\n");
+        }
+    }
+    Ok(page)
 }
 
 pub fn browse(file: &Path, words: &Words) -> Result {

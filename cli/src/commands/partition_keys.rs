@@ -4,21 +4,18 @@ use std::io::Write;
 use std::rc::Rc;
 
 use copartition::report::{MAX_ROWS, Options, Origin, Report, compute, keys_on};
-use copartition::say::{Voice, Words};
+use copartition::say::{CsvPart, Voice, Words};
 use copartition::scenario::{Scenario, Setting, TopicId};
 use serde_json::{Value, json};
 
 use super::answer::Answer;
 use crate::Result;
-use crate::args::{self, Formulas, questions::On};
+use crate::args::{self, questions::On};
 use crate::output::document::Document;
-use crate::output::export::CsvWriter;
 use crate::output::{export, hints, terminal};
 
 /// The table with each key's partitions and weight.
 const TABLE: &str = "mapping";
-/// Rows that are formatted at a time.
-const BATCH: usize = 16_384;
 /// The fields of a report's key that JSON output has.
 const JSON_FIELDS: [&str; 7] = ["key", "keyB", "weight", "share", "a", "b", "linesUp"];
 
@@ -74,10 +71,18 @@ impl PartitionKeys {
 
     pub fn write(mut self, output: &args::Output, words: &Words) -> Result {
         if output.is_csv() {
-            return self.write_csv(words, output.formulas());
+            let table = CsvPart { partition: Some((self.topic, self.partition)), ..CsvPart::whole(TABLE) };
+            return export::table_as_csv(
+                &self.scenario,
+                &self.report,
+                &table,
+                &Words::of(words.lang()),
+                output.formulas(),
+            );
         }
         let total = self.report.keys.weight + self.report.keys.no_key_weight;
-        self.list(0, if output.json { MAX_ROWS } else { output.row_limit() });
+        let listed = if output.json { MAX_ROWS } else { output.row_limit() };
+        self.report.keys = keys_on(&self.scenario, self.topic, self.partition, 0..listed);
         let keys = &self.report.keys;
         let weight = keys.weight + keys.no_key_weight;
         if output.json {
@@ -101,11 +106,6 @@ impl PartitionKeys {
         Ok(anstream::stdout().write_all(document.text().as_bytes())?)
     }
 
-    /// Replaces the report's keys with some of the partition's.
-    fn list(&mut self, first: usize, count: usize) {
-        self.report.keys = keys_on(&self.scenario, self.topic, self.partition, first..first.saturating_add(count));
-    }
-
     fn write_json(&self, weight: f64) -> Result {
         let report = export::value(&self.report)?;
         let fields = |row: &Value| JSON_FIELDS.iter().map(|&field| (field, row[field].clone())).collect::<Value>();
@@ -119,20 +119,5 @@ impl PartitionKeys {
             "more": self.report.keys.more,
         });
         Ok(terminal::write_data((serde_json::to_string_pretty(&list)? + "\n").as_bytes())?)
-    }
-
-    fn write_csv(&mut self, words: &Words, formulas: Formulas) -> Result {
-        let words = Words::of(words.lang()).for_programs();
-        let mut writer = CsvWriter::new(&words, formulas);
-        for first in (0..).step_by(BATCH) {
-            self.list(first, BATCH);
-            let voice = Voice::new(&self.report, &words).with_whole_names();
-            let Some(table) = voice.table(TABLE) else { break };
-            writer.write(&voice, &table, &self.scenario)?;
-            if table.rows.len() < BATCH {
-                break;
-            }
-        }
-        writer.finish()
     }
 }

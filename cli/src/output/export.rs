@@ -3,8 +3,8 @@
 use std::io;
 
 use copartition::report::topics::SECOND_TOPIC;
-use copartition::report::{Options, Report, compute, label};
-use copartition::say::{CsvForm, SaidTable, Voice, Words};
+use copartition::report::{MAX_ROWS, Options, Report, compute, label};
+use copartition::say::{CsvForm, CsvPart, Voice, Words};
 use copartition::scenario::Scenario;
 use serde_json::Value;
 
@@ -12,10 +12,8 @@ use super::{formula, terminal};
 use crate::Result;
 use crate::args::Formulas;
 
-/// The fewest keys in a part.
-const MIN_PART: usize = 4096;
-/// A table of keys is computed in at most this many parts. Each part scans the keys before it, so a fixed size would take quadratic time.
-const PARTS: usize = 48;
+/// Rows that are formatted at a time.
+const PART: usize = 65_536;
 
 pub fn json(report: &Report) -> io::Result<()> {
     let text = if report.is_single() {
@@ -47,51 +45,34 @@ fn set_null(value: &mut Value, path: &[&str]) {
 
 /// Prints the first table of the open panel, with exact keys and plain numbers.
 pub fn csv(scenario: &Scenario, report: &Report, words: &Words, formulas: Formulas) -> Result {
-    let words = words.for_programs();
-    let Some(id) = Voice::new(report, &words).tables().first() else { return Ok(()) };
-    let keys = if Voice::lists_keys(id) { scenario.rows.len() } else { 0 };
-    let size = keys.div_ceil(PARTS).max(MIN_PART);
-    let mut writer = CsvWriter::new(&words, formulas);
-    for first_key in (0..=keys).step_by(size) {
-        let part = compute(scenario, &[], &Options::part(first_key..first_key + size));
-        let voice = Voice::new(&part, &words).with_whole_names();
-        if let Some(table) = voice.table(id) {
-            writer.write(&voice, &table, scenario)?;
-        }
-    }
-    writer.finish()
+    let Some(id) = Voice::new(report, &words.for_programs()).tables().first() else { return Ok(()) };
+    let report = compute(scenario, &[], &Options::export(MAX_ROWS));
+    table_as_csv(scenario, &report, &CsvPart::whole(id), words, formulas)
 }
 
-/// Prints the parts of one table.
-pub struct CsvWriter<'a> {
-    words: &'a Words,
+/// Prints all rows of a table.
+pub fn table_as_csv(
+    scenario: &Scenario,
+    report: &Report,
+    table: &CsvPart,
+    words: &Words,
     formulas: Formulas,
-    needs_header: bool,
-    /// The parts that wait until no later one can be refused.
-    pending: Vec<Vec<u8>>,
-}
-
-impl<'a> CsvWriter<'a> {
-    pub fn new(words: &'a Words, formulas: Formulas) -> Self {
-        Self { words, formulas, needs_header: true, pending: Vec::new() }
-    }
-
-    pub fn write(&mut self, voice: &Voice, table: &SaidTable, scenario: &Scenario) -> Result {
-        let for_sheets = self.formulas == Formulas::Escape;
-        let form = CsvForm { line_end: if for_sheets { "\r\n" } else { "\n" }, for_sheets };
-        let part = voice.csv(table, std::mem::take(&mut self.needs_header), &|row| scenario.rows.name(row), form);
-        if self.formulas != Formulas::Refuse {
-            return Ok(terminal::write_data(&part)?);
+) -> Result {
+    let words = words.for_programs();
+    let voice = Voice::new(report, &words).with_whole_names();
+    let for_sheets = formulas == Formulas::Escape;
+    let form = CsvForm { line_end: if for_sheets { "\r\n" } else { "\n" }, for_sheets };
+    let write_from = |first| voice.csv(scenario, &CsvPart { rows: first..first + PART, ..table.clone() }, form);
+    // With a refusal, nothing is printed.
+    let mut pending = Vec::new();
+    for part in (0..).step_by(PART).map_while(write_from) {
+        if formulas != Formulas::Refuse {
+            terminal::write_data(&part)?;
+        } else if let Some(cell) = formula::find(&part, &words) {
+            return Err(words.with("cli.formula", &[("given", &label(cell.as_bytes()))], 1).into());
+        } else {
+            pending.push(part);
         }
-        if let Some(cell) = formula::find(&part, self.words) {
-            return Err(self.words.with("cli.formula", &[("given", &label(cell.as_bytes()))], 1).into());
-        }
-        self.pending.push(part);
-        Ok(())
     }
-
-    /// Call this after the last part.
-    pub fn finish(self) -> Result {
-        Ok(self.pending.iter().try_for_each(|part| terminal::write_data(part))?)
-    }
+    Ok(pending.iter().try_for_each(|part| terminal::write_data(part))?)
 }

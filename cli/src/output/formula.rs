@@ -11,6 +11,8 @@ const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 
 /// The first cell with a formula in whole rows of CSV, without its quotes.
 pub fn find(csv: &[u8], words: &Words) -> Option<String> {
+    // Every formula has one of these.
+    memchr::memchr3(b'=', b'(', b'|', csv)?;
     let mut is_quoted = false;
     let text = String::from_utf8_lossy(csv);
     let fields = text.split(|character| {

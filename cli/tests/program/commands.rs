@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Write};
 
 use copartition::report::{Options, compute};
-use copartition::say::{CsvForm, Voice, Words};
+use copartition::say::{CsvForm, CsvPart, Voice, Words};
 use copartition::scenario::{Lang, Panel, link};
 
 use crate::{command, json, out, run};
@@ -134,13 +134,13 @@ fn an_outlier_gets_its_fix_and_no_hint_is_repeated() {
 #[test]
 fn streamed_csv_equals_the_whole_table() {
     // The null key falls on the boundary between two parts.
-    let keys = (0..4096).map(|n| format!("k{n},{}\n", 1 + n % 7)).collect::<String>() + ",5\n";
+    let keys = (0..65_536).map(|n| format!("k{n},{}\n", 1 + n % 7)).collect::<String>() + ",5\n";
     for fields in ["panel=mapping", "panel=change", "panel=redis", "panel=load&a=1100"] {
         let (scenario, _) = link::read(fields, Some(keys.as_bytes()));
-        let report = compute(&scenario, &[], &Options::listing(u32::MAX as usize));
+        let report = compute(&scenario, &[], &Options::export(1));
         let voice = Voice::new(&report, &Words::of(Lang::En).for_programs());
         let form = CsvForm { line_end: "\n", for_sheets: false };
-        let whole = voice.csv(&voice.first_table(usize::MAX).unwrap(), true, &|row| scenario.rows.name(row), form);
+        let whole = voice.csv(&scenario, &CsvPart::whole(voice.tables()[0]), form).unwrap();
         assert!(
             out(&format!("v1:{fields} --csv --form csv --weight 2"), Some(keys.as_bytes())).as_bytes() == whole,
             "{fields}"

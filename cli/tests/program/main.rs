@@ -31,6 +31,7 @@ mod scripts;
 mod slips;
 mod twins;
 mod verdicts;
+mod wide_benchmark;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};

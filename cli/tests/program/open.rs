@@ -1,11 +1,14 @@
 //! The pages that `open` and `--open` write.
 
 use std::fs;
+use std::io::Read;
 #[cfg(unix)]
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::PathBuf;
 
-use copartition::scenario::link;
+use base64::{Engine, prelude::BASE64_STANDARD};
+use copartition::scenario::{Given, Issue, Scenario, link};
+use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
 use crate::{Ended, command, finish};
@@ -47,17 +50,27 @@ impl Folder {
     }
 }
 
+/// What the browser reads from a saved page with at most one block of keys.
+pub fn saved_scenario(page: &str) -> (Scenario, Vec<Issue>) {
+    let link = page.split('"').nth(3).unwrap().replace("&amp;", "&").replace("&lt;", "<").replace("&gt;", ">");
+    let given = page.split_once("<template data-keys>").map(|(_, rest)| {
+        let (block, mut bytes) = (rest.strip_suffix("</template>\n").unwrap(), Vec::new());
+        GzDecoder::new(&BASE64_STANDARD.decode(block).unwrap()[..]).read_to_end(&mut bytes).unwrap();
+        Given::from_bytes(&bytes)
+    });
+    link::read_given(&link, &given.unwrap_or_default(), None)
+}
+
 #[test]
 fn open_puts_the_scenario_and_all_keys_into_the_page() {
     let folder = Folder::new();
     folder.write("keys.csv", &(0..9_000).map(|n| format!("user-{n}\n")).collect::<String>());
     folder.save("a=12 redis.a=m:<key> --lang id --to to.html");
     let made = folder.read("to.html");
-    let link = made.split('"').nth(3).unwrap().replace("&amp;", "&").replace("&lt;", "<").replace("&gt;", ">");
     assert!(
         made.contains("</title><co-partition controls=\"all\" link=\"v1:origin=own&amp;") && !made.contains("default")
     );
-    let (scenario, issues) = link::read(&link, None);
+    let (scenario, issues) = saved_scenario(&made);
     assert_eq!((scenario.rows.len(), &*scenario.redis.pattern_a, issues.len()), (9_000, "m:<key>", 0));
 
     folder.write("page.html", "<p>another page</p>");

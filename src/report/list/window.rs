@@ -5,16 +5,10 @@ use alloc::{rc::Rc, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 use tsify::Tsify;
 
-use super::{in_partitions, ranked, row};
+use super::{in_partitions, ranked, row, with_placements};
 use crate::{
-    cache::{Budget, Job, Resumable},
-    report::{
-        KeyRow, Pick, Placements, Report,
-        evidence::{Weighted, partitions_of_keys},
-        panel::change::before_and_after_scenario,
-        redis::list::slots,
-        weight,
-    },
+    cache::{Job, Resumable},
+    report::{KeyRow, Pick, Placements, Report, evidence::partitions_of_keys, redis::list::slots, weight},
     scan::search::Needle,
     scenario::{Panel, Scenario, TopicId, rows, table::search::Match},
     text::{found, shorten, tagged},
@@ -225,16 +219,6 @@ impl Report {
             }),
         }
     }
-}
-
-/// Runs a computation on the placements of a scenario, or of its topic before and after a change.
-fn with_placements<T>(scenario: &Scenario, is_change: bool, mut compute: impl FnMut(&Placements) -> Resumable<T>) -> T {
-    Budget::unlimited(|budget| {
-        let weighted = Weighted::of(scenario, budget)?;
-        let scenario = weighted.as_ref().map_or(scenario, |weighted| &weighted.scenario);
-        let change = is_change.then(|| before_and_after_scenario(scenario, budget)).transpose()?;
-        compute(&Placements::new(change.as_ref().unwrap_or(scenario), budget)?)
-    })
 }
 
 fn name_columns(placements: &Placements) -> u32 {

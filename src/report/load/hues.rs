@@ -8,7 +8,7 @@ use alloc::rc::Rc;
 use crate::{
     cache::{Budget, Resumable},
     report::HUES,
-    scenario::{Scenario, Table, Topic},
+    scenario::{Scenario, Table, Topic, keyed::split_suffix},
 };
 
 /// Looks up the colours of one topic's keys.
@@ -41,7 +41,7 @@ impl Hues {
         };
         // If only hot keys are salted, the others have no suffix. So the key is first tried as it is.
         // A bucket that has the name of a heavy unsalted key therefore gets that key's colour.
-        hue_by_name(unsalted, key).or_else(|| hue_by_name(unsalted, super::salt::split_suffix(key)?.0))
+        hue_by_name(unsalted, key).or_else(|| hue_by_name(unsalted, split_suffix(key)?.0))
     }
 }
 

@@ -1,16 +1,13 @@
 //! The smallest salt that relieves a hot partition, and the keys that a salt splits.
 
-use alloc::{collections::BTreeMap, format, rc::Rc, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
+use super::taken::TakenBuckets;
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::balance::{Subject, is_uneven},
     report::{Fix, Report, fix::is_clearly_lower, label, routed::SaltTrial},
-    scenario::{
-        Keyed, Scenario, Table, Topic, TopicId,
-        keyed::{MAX_SALT, hot_rows},
-        link,
-    },
+    scenario::{Keyed, Scenario, Topic, TopicId, keyed::hot_rows, link},
 };
 
 /// If no salt leaves every partition cool, this part of the possible gain is enough.
@@ -48,22 +45,29 @@ fn is_cool(skew: f64) -> bool {
 }
 
 fn search(scenario: &Scenario, id: TopicId, hot_only: bool, skew: f64, budget: &Budget) -> Resumable<Option<Found>> {
-    static SEARCH: Job<(Vec<Topic>, f64), Option<Found>> = Job::with_cache_size(4);
+    /// Each number of buckets so far, from 2 on, with its skew.
+    type Tried = Vec<(u32, Option<f64>)>;
+    static SEARCH: Job<(Vec<Topic>, f64), Tried> = Job::with_cache_size(4);
     let keyed = Keyed { columns: scenario.columns_of(scenario.pair_topic(id)), salt: 0, hot_only };
     let salted = scenario.topics().take(TopicId::PAIR.len()).filter(|(other, _)| has_same_key(scenario, id, *other));
     let topics: Vec<_> = salted.map(|(_, topic)| Topic { keyed: keyed.clone(), ..topic.clone() }).collect();
-    let try_all = || {
+    let resume = |tried: &mut Tried| {
         let trials: Vec<_> =
             topics.iter().map(|topic| SaltTrial::new(&scenario.data, topic, budget)).collect::<Resumable<_>>()?;
         let max_buckets = trials.iter().map(SaltTrial::max_buckets).filter(|most| *most > 0).min().unwrap_or(0);
-        let skews = (2..=max_buckets).filter_map(|buckets| {
-            let worst = trials.iter().try_fold(1.0, |worst, trial| Some(trial.skew(buckets)?.max(worst)))?;
-            Some((buckets, worst))
-        });
-        Ok(fewest_buckets(skews, skew).map(|(salt, skew)| (Keyed { salt, ..keyed.clone() }, skew)))
+        for buckets in 2 + tried.len() as u32..=max_buckets {
+            budget.spend(trials.iter().map(|trial| trial.cost(buckets)).sum())?;
+            let worst = trials.iter().try_fold(1.0, |worst, trial| Some(trial.skew(buckets)?.max(worst)));
+            tried.push((buckets, worst));
+            if worst.is_some_and(is_cool) && is_clearly_lower(worst, Some(skew)) {
+                break;
+            }
+        }
+        Ok(())
     };
-    let found = SEARCH.once((scenario.data.cache(), (topics.clone(), skew)), budget, scenario.data.len(), try_all)?;
-    Ok((*found).clone())
+    let tried = SEARCH.run((scenario.data.cache(), (topics.clone(), skew)), budget, || Ok(Vec::new()), resume)?;
+    let skews = tried.iter().filter_map(|(buckets, skew)| Some((*buckets, (*skew)?)));
+    Ok(fewest_buckets(skews, skew).map(|(salt, skew)| (Keyed { salt, ..keyed }, skew)))
 }
 
 /// Chooses among the numbers of buckets, which are in ascending order, each with the skew that it gives.
@@ -104,28 +108,6 @@ pub(crate) struct SaltedKeys {
     pub taken: Option<(u32, String)>,
 }
 
-/// The rows whose key with a salt's suffix is another key, each with the lowest such bucket.
-fn taken_buckets(table: &Table, budget: &Budget) -> Resumable<Rc<Vec<(usize, u32)>>> {
-    static TAKEN: Job<(), Vec<(usize, u32)>> = Job::with_cache_size(1);
-    let find = || {
-        let keys = || (0..table.len()).filter_map(|row| Some((row, table.cell(row, 0)?)));
-        let mut lowest = BTreeMap::new();
-        for (name, bucket) in keys().filter_map(|(_, key)| split_suffix(key)) {
-            lowest.entry(name).and_modify(|known: &mut u32| *known = bucket.min(*known)).or_insert(bucket);
-        }
-        Ok(keys().filter_map(|(row, key)| Some((row, *lowest.get(key)?))).collect())
-    };
-    TAKEN.once((table.cache(), ()), budget, table.len(), find)
-}
-
-/// A bucket's key and number; `None` if no salt gives this name.
-pub(super) fn split_suffix(bucket: &[u8]) -> Option<(&[u8], u32)> {
-    let (name, digits) =
-        bucket.split_at(bucket.len() - bucket.iter().rev().take_while(|byte| byte.is_ascii_digit()).count());
-    let name = name.strip_suffix(b"-").filter(|_| !matches!(digits, [b'0', _, ..]))?;
-    Some((name, str::from_utf8(digits).ok()?.parse().ok().filter(|number| *number < MAX_SALT)?))
-}
-
 /// The keys of each fix that sets a salt.
 pub(in crate::report) fn salted_keys(
     scenario: &Scenario,
@@ -145,13 +127,10 @@ pub(in crate::report) fn salted_keys(
             table.sort(budget)?;
             let hot = topic.keyed.salts_only_hot_keys().then(|| hot_rows(&table, topic.partitions).collect::<Vec<_>>());
             let name = |row: &usize| label(table.cell(*row, 0).unwrap_or_default());
-            let buckets = taken_buckets(&table, budget)?;
-            let salted = buckets.iter().filter(|(row, _)| hot.as_ref().is_none_or(|hot| hot.contains(row)));
-            taken.extend(
-                salted
-                    .min_by_key(|(_, bucket)| bucket)
-                    .map(|(row, bucket)| (*bucket, format!("{}-{bucket}", name(row)))),
-            );
+            let buckets = &TakenBuckets::of(&table, budget)?.by_row;
+            let salted = hot.clone().unwrap_or_else(|| buckets.keys().copied().collect());
+            let lowest = salted.iter().filter_map(|row| Some((buckets.get(row)?.trailing_zeros(), row))).min();
+            taken.extend(lowest.map(|(bucket, row)| (bucket, format!("{}-{bucket}", name(row)))));
             topics.extend(hot.map(|hot| (topic.name.clone(), hot.iter().map(name).collect())));
         }
         all.push(SaltedKeys { edits: fix.edits.clone(), topics, taken: taken.into_iter().min() });

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     judge::{
         balance::{Balance, Loads, Subject, balance, is_large_sample, is_uneven},
-        keys::{are_equally_busy, exceeds_mean, sample_dispersion, stands_out},
+        keys::{are_equally_busy, exceeds_mean, stands_out},
     },
     order::{OrderBy, descending},
     report::{HUES, Placed, kind::SkewKind, label, share, weight},
@@ -121,7 +121,7 @@ fn is_small_sample(traffic: &Traffic, is_unique: bool, busiest_key: Option<&Plac
     let dispersion = match (is_unique, are_all_keys) {
         (true, _) => Some(1.0),
         (false, true) => None,
-        (false, false) => sample_dispersion(traffic.heaviest_first().map(|key| key.weight)),
+        (false, false) => traffic.sample_dispersion(),
     };
     let loads = dispersion.map(|dispersion| Loads::Sample { skew, mean, dispersion });
     loads.is_some_and(|loads| balance(loads, Subject::Partitions) == Balance::Undecided)
@@ -129,11 +129,11 @@ fn is_small_sample(traffic: &Traffic, is_unique: bool, busiest_key: Option<&Plac
 
 fn hot_keys(traffic: &Traffic) -> Vec<HotKey> {
     // A salt does not know which keys a key format rejects.
-    let total = traffic.weight_with_skipped();
+    let (total, fixed_weight) = (traffic.weight_with_skipped(), traffic.load.weight());
     let keys =
         traffic.heaviest_first().take_while(|key| exceeds_mean(key.weight, total, traffic.topic.partitions.get()));
     keys.filter_map(|key| {
-        let (partition, share_of) = (traffic.partition(&key)?, |part| share(part, traffic.load.weight()));
+        let (partition, share_of) = (traffic.partition(&key)?, |part| share(part, fixed_weight));
         let (share, partition_share) =
             (share_of(key.weight)?, share_of(traffic.load.partitions[partition as usize].weight)?);
         Some(HotKey { id: key.id, key: label(traffic.key_bytes(&key)), partition, share, partition_share })

@@ -16,6 +16,7 @@ use core::ops::Range;
 use super::Hues;
 use crate::{
     cache::{Budget, Job, Resumable},
+    judge::keys::sample_dispersion,
     order::descending,
     partitioner::Placement,
     report::{
@@ -42,6 +43,7 @@ pub(super) struct Traffic<'scenario, 'placements> {
     /// The weight of the records that the producer spreads over all partitions.
     pub spread_weight: u64,
     pub null_keys: NullKeys,
+    null_rows_weight: u64,
     /// Whether a key format rejects some of the keys.
     pub has_skipped_keys: bool,
     pub has_only_record_counts: bool,
@@ -129,6 +131,7 @@ impl<'scenario, 'placements> Traffic<'scenario, 'placements> {
             non_null_weight,
             spread_weight,
             null_keys,
+            null_rows_weight,
             has_skipped_keys,
             has_only_record_counts,
             hues,
@@ -150,10 +153,23 @@ impl<'scenario, 'placements> Traffic<'scenario, 'placements> {
     /// The weight of all non-null keys, including those that a key format rejects.
     pub fn weight_with_skipped(&self) -> u64 {
         if self.has_skipped_keys && !self.has_only_record_counts {
-            self.heaviest_first().map(|key| key.weight).fold(0, u64::saturating_add)
+            self.ranked.placements.rows.total_weights()[0].saturating_sub(self.null_rows_weight)
         } else {
             self.non_null_weight
         }
+    }
+
+    /// The [`sample_dispersion`] of all non-null keys.
+    pub fn sample_dispersion(&self) -> Option<f64> {
+        static DISPERSION: Job<Option<TopicId>, Option<f64>> = Job::with_cache_size(2);
+        let (rows, distinct) = (self.ranked.placements.rows, self.ranked.distinct.as_ref());
+        let compute = || {
+            Ok(match distinct {
+                Some(distinct) => sample_dispersion(distinct.keys.iter().map(|(_, weight)| *weight)),
+                None => sample_dispersion(rows.rows().filter_map(|(key, weight)| key.map(|_| weight.thousandths()))),
+            })
+        };
+        *Budget::unlimited(|budget| DISPERSION.once((rows.cache(), distinct.map(|_| self.id)), budget, 0, compute))
     }
 
     /// The number of other non-null keys in the pinned key's partition; `None` if that is not known.

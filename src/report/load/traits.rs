@@ -4,7 +4,6 @@ use super::traffic::Traffic;
 use crate::{
     judge::{
         balance::{HOT, MILD},
-        keys::sample_dispersion,
         period::is_period,
     },
     report::{placed::fixed_partition, share},
@@ -39,7 +38,7 @@ pub(crate) struct KeyTraits {
     pub keyless_share: f64,
     /// Whether the producer sends all empty keys to one partition.
     pub hashes_empty_key: bool,
-    /// See [`sample_dispersion`]; `None` if the weights are exact.
+    /// See [`Traffic::sample_dispersion`]; `None` if the weights are exact.
     pub dispersion: Option<f64>,
 }
 
@@ -95,7 +94,7 @@ fn dispersion(traffic: &Traffic, is_unique: bool) -> Option<f64> {
     } else if is_unique || scenario.drawn.is_some() || traffic.has_only_record_counts {
         Some(1.0)
     } else if traffic.key_count <= MAX_KEYS_FOR_DISPERSION || is_decisive() {
-        sample_dispersion(traffic.heaviest_first().map(|key| key.weight))
+        traffic.sample_dispersion()
     } else {
         None
     }

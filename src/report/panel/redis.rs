@@ -40,10 +40,8 @@ pub(super) const MODEL: PanelModel = PanelModel {
 /// Computes the slots and masters of the keys, and the replies to the commands.
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Context { scenario, placements, options, budget, .. } = context;
-    // The page of keys to list, as positions in descending order of traffic.
-    let listed_ranks = options.keys.clone().unwrap_or(0..options.max_rows);
     let placements = if context.has_keys() { Some(placements) } else { None };
-    let (mut redis, shares_as_typed) = redis::report(scenario, placements, listed_ranks, budget)?;
+    let (mut redis, shares_as_typed) = redis::report(scenario, placements, options.max_keys, budget)?;
     // The switch would remove the tags that a fix adds.
     if scenario.redis.tagging.is_on == Some(false) {
         let fixes = redis.command.fixes.iter_mut().filter(|fix| !fix.edits.is_empty());

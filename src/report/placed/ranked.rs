@@ -31,30 +31,24 @@ impl<'a> Placements<'a> {
     pub(crate) fn ranked<'b>(&'b self) -> Ranked<'a, 'b> {
         Ranked { placements: self, distinct: None }
     }
+
+    /// The keys that no key format rejects, heaviest first.
+    pub(crate) fn accepted(&self) -> impl Iterator<Item = Placed<'a>> {
+        let rows =
+            self.rows.by_weight().iter().filter(|row| matches!(self.state(**row as usize), RowState::Partitions(_)));
+        // The limit ends the search at once if all are rejected.
+        rows.take(self.accepted_keys() as usize).filter_map(|row| self.get(*row))
+    }
 }
 
 impl<'a> Ranked<'a, '_> {
     /// All keys except the null key, including those that a key format rejects.
     pub(crate) fn keys(&self) -> impl Iterator<Item = Placed<'a>> {
-        self.keys_from(0)
-    }
-
-    /// Equivalent to `keys().skip(first_rank)`, but faster, since it builds no [`Placed`] for the earlier ranks.
-    pub(crate) fn keys_from(&self, first_rank: usize) -> impl Iterator<Item = Placed<'a>> {
         let heaviest_first = match &self.distinct {
             Some(distinct_keys) => &distinct_keys.order,
             None => self.placements.rows.by_weight(),
         };
-        // A topic's distinct keys never include the null key, but the table's rows may.
-        let has_key =
-            |index: u32| self.distinct.is_some() || self.placements.state(index as usize) != RowState::NullKey;
-        // `get` fails only for the null key, which is removed first, so `skip` counts exactly the keys that would be returned.
-        heaviest_first
-            .iter()
-            .copied()
-            .filter(move |&index| has_key(index))
-            .skip(first_rank)
-            .filter_map(|index| self.get(index))
+        heaviest_first.iter().filter_map(|index| self.get(*index))
     }
 
     /// `index` is into [`DistinctKeys::keys`] if those are ranked, and otherwise a row of the table.

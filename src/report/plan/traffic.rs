@@ -378,7 +378,7 @@ impl Traffic {
         let serializer = self.topic.serializer();
         let key = self.ranked.cell(rank, KEY_COLUMN).unwrap_or_default();
         let mut buckets = Vec::new();
-        keyed::each_bucket(key, self.ranked.weight(rank), hot_key_buckets, &mut |salted_key, weight| {
+        keyed::each_bucket(key, self.ranked.weight(rank), hot_key_buckets, |salted_key, weight| {
             let placement = serializer.bytes(salted_key).ok().map(|bytes| self.place(Some(&bytes), count));
             buckets.push((placement, weight.thousandths()));
         });

@@ -4,13 +4,13 @@ use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec::Vec};
 use core::{fmt, ops::Range};
 
 use super::{
-    counter::Counter,
     families::{key_at, whole_parts},
     is_one_slot, reading,
 };
 use crate::{
     cache::{Budget, Job, Resumable},
     redis::{hashed_range, slot},
+    report::counter::Counter,
     scenario::{PLACEHOLDER, Redis, Scenario, Table, Weight, tagging::MAX_TAGGED_KEYS},
 };
 

@@ -27,12 +27,6 @@ pub(crate) struct KeyTable {
     pub rename: Rename,
 }
 
-/// A Redis key before and after the hash-tag switch.
-pub(crate) struct Name {
-    pub typed: Vec<u8>,
-    pub hashed: Vec<u8>,
-}
-
 impl KeyTable {
     pub(super) fn new(scenario: &Scenario, ids: Option<Arc<Ids>>, rename: Rename) -> Self {
         let for_ids = scenario.redis_for_ids();
@@ -59,19 +53,29 @@ impl KeyTable {
         self.patterns.iter().enumerate().map(fill).collect()
     }
 
-    /// The names of a listed key, given its text in topics A and B.
-    pub fn names(&self, key: [&[u8]; 2]) -> Vec<Name> {
-        let typed = if self.is_id(key[0]) { self.fill(key, false) } else { Vec::from([key::text(key[0]).into()]) };
-        let hashed = match self.reading {
-            Reading::Patterns => self.fill(key, self.tags_ids),
-            Reading::Literal | Reading::Auto => typed.iter().map(|name| self.rename.apply(name).into()).collect(),
-        };
-        typed.into_iter().zip(hashed).map(|(typed, hashed)| Name { typed, hashed }).collect()
+    /// Visits the names of a listed key, each as typed and as hashed, given its text in topics A and B. Its row only saves time.
+    pub fn each_name(&self, row: Option<usize>, key: [&[u8]; 2], visit: &mut dyn FnMut(&[u8], &[u8])) {
+        if self.reading == Reading::Patterns {
+            let names = self.fill(key, false).into_iter().zip(self.fill(key, self.tags_ids));
+            names.for_each(|(typed, hashed)| visit(&typed, &hashed));
+        } else if self.is_id(key[0]) {
+            self.fill(key, false).iter().for_each(|typed| visit(typed, &self.rename.apply(typed)));
+        } else {
+            let typed = key::text(key[0]);
+            visit(&typed, &self.rename.apply_in_row(row, &typed));
+        }
     }
 
     /// The hashed names of a listed key.
     pub fn of_listed(&self, key: [&[u8]; 2]) -> Vec<Vec<u8>> {
-        self.names(key).into_iter().map(|name| name.hashed).collect()
+        let mut names = Vec::new();
+        self.each_name(None, key, &mut |_, hashed| names.push(hashed.into()));
+        names
+    }
+
+    /// Whether a listed key is also a name of a listed id, and so has that id's row.
+    pub fn is_repeated(&self, key: &[u8]) -> bool {
+        self.ids.as_ref().is_some_and(|ids| ids.in_pattern(key).is_some()) && !self.is_id(key)
     }
 
     /// The hashed names that a key would have if it were added.
@@ -82,11 +86,11 @@ impl KeyTable {
 
     /// The report's row for a listed key.
     pub(super) fn row(&self, owners: &Owners, id: u32, key: [&[u8]; 2]) -> RedisRow {
-        let (typed, hashed): (Vec<_>, Vec<_>) =
-            self.names(key).into_iter().map(|name| (label(&name.typed), name.hashed)).unzip();
-        let is_repeated = !self.is_id(key[0]) && self.ids.as_ref().is_some_and(|ids| ids.in_pattern(key[0]).is_some());
-        let typed_keys = if is_repeated { Vec::new() } else { typed };
-        RedisRow { typed_keys, ..row(owners, id, key[0], &hashed, &self.toggled(key)) }
+        let mut typed_keys = Vec::new();
+        if !self.is_repeated(key[0]) {
+            self.each_name(None, key, &mut |typed, _| typed_keys.push(label(typed)));
+        }
+        RedisRow { typed_keys, ..row(owners, id, key[0], &self.of_listed(key), &self.toggled(key)) }
     }
 
     /// The row for the reader's key, with these names if it is in a group. A key that starts with a pattern's prefix is complete.

@@ -3,7 +3,8 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{Owners, counter::Counter, label};
+use super::{Owners, label};
+use crate::report::counter::Counter;
 use crate::{redis::slot, report::share};
 
 /// One of the hash tags with the most traffic in the given Redis keys, as listed in

@@ -31,7 +31,7 @@ use crate::{
     scenario::TopicId,
 };
 
-mod tables;
+pub(in crate::say) mod tables;
 
 /// The setting for the new partition count, by its name in the scenario's URL.
 const NEW_COUNT_SETTING: &str = "change";

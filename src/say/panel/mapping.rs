@@ -27,7 +27,7 @@ use crate::{
 
 pub(in crate::say) mod bars;
 mod notes;
-mod table;
+pub(in crate::say) mod table;
 
 pub(super) const TEXT: PanelText = PanelText {
     headline: headline_sentence,

@@ -33,7 +33,7 @@ mod headline;
 mod notes;
 mod prefixes;
 mod replay;
-mod tables;
+pub(in crate::say) mod tables;
 
 /// The functions that produce this panel's text. [`PanelText`] says when each is called.
 pub(super) const TEXT: PanelText = PanelText {

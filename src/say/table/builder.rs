@@ -8,8 +8,8 @@ use core::ops::Range;
 
 use super::{Cell, Row, SaidColumn, SaidRow, SaidTable, SortableTable};
 use crate::{
-    report::{Route, TopicSettings},
-    say::{Piece, Text, Voice, names, ranges},
+    report::TopicSettings,
+    say::{Text, Voice, ranges},
     scenario::TopicId,
 };
 
@@ -120,15 +120,6 @@ impl TableBuilder<'_> {
     /// A consumer's name: "consumer 0" for people, and its number in CSV.
     pub fn consumer(&self, number: u32) -> Cell {
         Cell::number(self.voice.message_with("consumer.name", &values![n = number.to_string()]), f64::from(number))
-    }
-
-    /// A partition number, or a label such as "round-robin" if the key has no fixed partition.
-    pub fn route(&self, Route { partition, placement }: Route) -> Cell {
-        if partition.is_some() {
-            return Cell::index(partition);
-        }
-        let name = names::placement(placement, &self.voice.words);
-        Piece::Way { way: placement.id(), text: name.label, title: name.explanation }.into()
     }
 }
 

@@ -39,28 +39,10 @@ use crate::{
 /// ```
 #[doc(alias = "serialize")]
 pub fn write(scenario: &Scenario) -> (String, bool) {
-    write_up_to(MAX_ROWS, scenario)
-}
-
-/// Like [`write()`], but includes all rows regardless of length. Use it for a file rather than a URL.
-///
-/// ```
-/// use copartition::scenario::link;
-///
-/// let keys: String = (0..9_000).map(|n| format!("user-{n}\n")).collect();
-/// let (scenario, _) = link::read("v1:b=6", Some(keys.as_bytes()));
-/// assert_eq!(link::write(&scenario).0, "v1:b=6&data=9000");
-/// assert_eq!(link::read(&link::write_whole(&scenario), None).0, scenario);
-/// ```
-pub fn write_whole(scenario: &Scenario) -> String {
-    write_up_to(usize::MAX, scenario).0
-}
-
-fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     let standard = Scenario::default();
     let mut out = Fields { link: String::from(VERSION), topic: "".into() };
     out.put("origin", "own", !scenario.is_own);
-    let mut complete = topics::write(&mut out, scenario, most);
+    let mut complete = topics::write(&mut out, scenario, MAX_ROWS);
     observed::write(&mut out, scenario);
     let data = scenario.literal_data();
     let [patterns, shares] = scenario.described().map(|one| description::write(&one.description)).unwrap_or_default();
@@ -73,8 +55,8 @@ fn write_up_to(most: usize, scenario: &Scenario) -> (String, bool) {
     if let Some(rows) = scenario.missing_rows() {
         out.put("data", &rows.to_string(), false);
     } else if scenario.drawn.is_none() && !has_default_rows {
-        let rows = may_fit(data, most).then(|| write_rows(data, most));
-        let rows = rows.filter(|rows| rows.len() <= most);
+        let rows = may_fit(data, MAX_ROWS).then(|| write_rows(data, MAX_ROWS));
+        let rows = rows.filter(|rows| rows.len() <= MAX_ROWS);
         complete &= rows.is_some();
         if let Some(rows) = rows {
             out.text("columns", &write_names(data.columns()), "");

@@ -29,11 +29,10 @@ const awaitKeys = (page, count) =>
 
 async function exportWith(page, act) {
   const button = page.locator(`[data-act="${act}"]`).filter({ visible: true });
-  const text = await button.textContent();
   const download = act.startsWith('save') && page.waitForEvent('download');
   await button.click();
-  if (act.startsWith('copy')) await button.filter({ hasNotText: text }).waitFor();
-  if (act === 'embed') await page.locator('.embed-dialog co-partition').first().waitFor({ state: 'attached' });
+  if (act.startsWith('copy')) await button.and(page.locator('[data-done]')).waitFor();
+  if (act === 'embed') await page.locator('.embed-dialog').waitFor();
   await download;
 }
 

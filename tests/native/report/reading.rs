@@ -3,7 +3,7 @@
 use copartition::{
     redis::slot,
     report::{Options, RedisRow, Report, attempt, report},
-    say::{CsvForm, Voice, Words},
+    say::{CsvForm, CsvPart, Voice, Words},
     scenario::{Lang, Scenario, link},
 };
 use proptest::{prelude::*, sample::subsequence};
@@ -322,8 +322,9 @@ fn the_csv_has_each_redis_key_beside_its_slot() {
     let (report, words) = (report(&scenario, Vec::new()), Words::of(Lang::En).for_programs());
     let voice = Voice::new(&report, &words);
     let form = CsvForm { line_end: "\n", for_sheets: false };
-    let csv = voice.csv(&voice.table(voice.tables()[0]).unwrap(), false, &|row| scenario.rows.name(row), form);
-    let rows: Vec<Vec<_>> = str::from_utf8(&csv).unwrap().lines().map(|line| line.split(',').collect()).collect();
+    let csv = voice.csv(&scenario, &CsvPart::whole(voice.tables()[0]), form).unwrap();
+    let rows: Vec<Vec<_>> =
+        str::from_utf8(&csv).unwrap().lines().skip(1).map(|line| line.split(',').collect()).collect();
     let names: Vec<_> = rows.iter().map(|row| row[1]).collect();
     assert_eq!(names, ["user:{42}:cart", "user:{42}:a\\b", "user:{al\\ice}", "cart:{al\\ice}"]);
     for row in rows {

@@ -3,7 +3,7 @@
 use copartition::{
     redis::slot,
     report::{Options, Report, attempt, redis::TaggingReport, report},
-    say::{CsvForm, Voice, Words},
+    say::{CsvForm, CsvPart, Voice, Words},
     scenario::{Lang, Scenario, link},
 };
 
@@ -127,8 +127,8 @@ fn the_csv_has_the_exact_old_and_new_names() {
     let scenario = scenario(&format!("{long}:17;a%5Cb:17"), "redis.tags=on");
     let report = report(&scenario, Vec::new());
     let voice = Voice::new(&report, &Words::of(Lang::En).for_programs());
-    let table = voice.table(voice.tables()[0]).unwrap();
-    let csv = voice.csv(&table, true, &|row| scenario.rows.name(row), CsvForm { line_end: "\n", for_sheets: false });
+    let form = CsvForm { line_end: "\n", for_sheets: false };
+    let csv = voice.csv(&scenario, &CsvPart::whole(voice.tables()[0]), form).unwrap();
     let slot = slot(b"17").get();
     let expected = format!("key,new key,slot,master\n{long}:17,{long}:{{17}},{slot},2\na\\b:17,a\\b:{{17}},{slot},2\n");
     assert_eq!(String::from_utf8(csv).unwrap(), expected);

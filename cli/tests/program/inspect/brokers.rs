@@ -63,7 +63,7 @@ pub trait Brokers {
     /// The terminal's output with `--open`, and the report of the page that it wrote.
     #[cfg(unix)]
     fn opened(&self, args: &str) -> (String, copartition::report::Report) {
-        use copartition::{report::report, scenario::link};
+        use copartition::report::report;
         use std::{fs, os::unix::fs::PermissionsExt};
         let folder = tempfile::tempdir().unwrap();
         let page = folder.path().join("page.html");
@@ -77,7 +77,7 @@ pub trait Brokers {
         let ended = crate::finish(command.arg(page).env("PATH", folder.path()).env("TMPDIR", folder.path()), None);
         assert_eq!(ended.status, 0, "{}", ended.said);
         let written = fs::read_to_string(ended.said.trim()).unwrap();
-        let (scenario, issues) = link::read(&written.split('"').nth(3).unwrap().replace("&amp;", "&"), None);
+        let (scenario, issues) = crate::open::saved_scenario(&written);
         assert_eq!(issues, []);
         (ended.out, report(&scenario, issues))
     }

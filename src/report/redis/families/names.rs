@@ -17,7 +17,7 @@ use super::{
 use crate::{
     cache::{Budget, Job, Resumable},
     judge::keys::SMALL_LIST,
-    report::redis::counter::Counter,
+    report::counter::Counter,
     scenario::Table,
 };
 

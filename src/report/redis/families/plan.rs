@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Resumable},
-    report::redis::counter::Counter,
+    report::counter::Counter,
     scenario::{Table, tagging::BareKey},
 };
 

@@ -15,9 +15,9 @@ use crate::{
     cache::{Budget, Job, Resumable},
     order::OrderBy,
     redis::{Slot, cluster::Cluster},
+    report::counter::Counter,
     report::redis::{
         Owners,
-        counter::Counter,
         families::{COST_PER_KEY, Tag, key_at},
         slots::{SlotsByStrategy, slot_of_hashed},
     },

@@ -75,13 +75,19 @@ pub(crate) enum Rename {
 
 impl Rename {
     pub fn apply<'a>(&self, key: &'a [u8]) -> Cow<'a, [u8]> {
+        self.apply_in_row(None, key)
+    }
+
+    /// With the key's row in the what-if's table, it need not be split again.
+    pub fn apply_in_row<'a>(&self, row: Option<usize>, key: &'a [u8]) -> Cow<'a, [u8]> {
         match self {
             Self::Keep => key.into(),
             Self::Except(_, colliding) if colliding.contains(key) => key.into(),
-            Self::Except(rename, _) => rename.apply(key),
+            Self::Except(rename, _) => rename.apply_in_row(row, key),
             Self::Untag => BareKey::new(key).name,
             Self::Tag(selector) => {
-                let tag = selector.find(key).filter(|tag| selector.adds(tag.range.len(), key));
+                let tag = row.map_or_else(|| selector.find(key), |row| selector.find_in_row(row, key));
+                let tag = tag.filter(|tag| selector.adds(tag.range.len(), key));
                 tag.map_or(key.into(), |tag| tag.apply(key).into())
             }
         }

@@ -4,11 +4,8 @@
 //! A column is given as (id, header message), and a row's [`Pick`] is the chart element that the row describes.
 
 use crate::{
-    report::{Pick, Report},
-    say::{
-        table::{Cell, Highlight, Row, Table, TableBuilder},
-        words::NOTHING,
-    },
+    report::{KeyRow, Pick, Report},
+    say::table::{Cell, Highlight, Row, Table, TableBuilder, Value},
 };
 
 /// Each key's partition before and after the change.
@@ -22,19 +19,22 @@ pub(super) fn keys(table: &TableBuilder) -> Table {
         table.number_column("weight", "table.weight"),
     ];
     let rows = keys.rows.iter().map(|row| {
-        // A route is the key's partition, or the reason that it has no fixed one.
-        let [before, after] = row.routes().map(|route| table.route(route));
-        let keeps_partition = row.lines_up;
-        let moves = match keeps_partition {
-            None => NOTHING.into(), // The key has no fixed partition.
-            Some(true) => table.label("table.stays"),
-            Some(false) => table.label("table.moved"),
-        };
         let key = table.voice.words.key(row.key.as_deref()).into();
-        Row::new([key, before, after, moves, table.weight(row.weight)]).describing(Pick::Key { id: row.id })
+        let cells = key_values(row).map(|value| table.cell(value));
+        Row::new([key].into_iter().chain(cells)).describing(Pick::Key { id: row.id })
     });
-    let unlisted_rows = keys.more;
-    table.build_truncated("table.change", columns, rows, unlisted_rows)
+    table.build_truncated("table.change", columns, rows, keys.more)
+}
+
+/// The cells after the key.
+pub(in crate::say) fn key_values(row: &KeyRow) -> [Value; 4] {
+    let [before, after] = row.routes().map(Value::from);
+    let moves = match row.lines_up {
+        None => Value::Missing,
+        Some(true) => Value::Label("table.stays"),
+        Some(false) => Value::Label("table.moved"),
+    };
+    [before, after, moves, Value::Weight(row.weight)]
 }
 
 /// For each new partition count: what would move, the skew, and the share of keys with the same partition in the scenario's other topic.

@@ -1,12 +1,12 @@
 //! The tables of keys, slots, masters and hash tags in a Redis Cluster.
 
-use alloc::{format, vec};
+use alloc::{format, vec, vec::Vec};
 
 use crate::{
     report::{Pick, kind::TagOption, redis::RedisKey},
     say::{
-        Piece, SaidColumn, Text, Voice, ranges,
-        table::{Cell, Highlight, Row, Table, TableBuilder},
+        SaidColumn, Text, Voice, ranges,
+        table::{Cell, Highlight, Row, Table, TableBuilder, Value},
     },
 };
 
@@ -34,18 +34,24 @@ pub(super) fn pattern_keys(table: &TableBuilder) -> Table {
     columns.extend(column_per_pattern("master", "table.master", "table.masterOf"));
     columns.push(table.text_column("answer", "table.answer"));
     let rows = redis.rows.iter().filter(|row| row.keys.len() == letters.len()).map(|row| {
-        let mut cells = vec![Text::key(&row.key).into()];
-        cells.extend(row.keys.iter().map(|key| Cell::index(Some(key.slot))));
-        cells.extend(row.keys.iter().map(|key| Cell::index(key.master)));
-        cells.push(if row.together {
-            // `Piece::LinesUp` is text in the style of a match.
-            Piece::LinesUp { on: voice.plain_message("table.ok") }.into()
-        } else {
-            table.label("table.crossslot")
-        });
-        Row::new(cells).describing(Pick::Key { id: row.id })
+        let places: Vec<_> = row.keys.iter().map(|key| (key.slot, key.master)).collect();
+        let cells = pattern_values(&places).map(|value| table.cell(value));
+        Row::new([Text::key(&row.key).into()].into_iter().chain(cells)).describing(Pick::Key { id: row.id })
     });
     table.build_truncated("table.redis", columns, rows, redis.more)
+}
+
+/// The cells after the key, given the slot and master of each pattern.
+pub(in crate::say) fn pattern_values(places: &[(u16, Option<u16>)]) -> impl Iterator<Item = Value> {
+    let is_one_slot = places.iter().all(|(slot, _)| *slot == places[0].0);
+    let reply = if is_one_slot { Value::Match("table.ok") } else { Value::Label("table.crossslot") };
+    let column = |index: usize| places.iter().map(move |place| name_values(*place)[index]);
+    column(0).chain(column(1)).chain([reply])
+}
+
+/// The cells after a Redis key's names.
+pub(in crate::say) fn name_values((slot, master): (u16, Option<u16>)) -> [Value; 2] {
+    [Some(slot).into(), master.into()]
 }
 
 /// Each Redis key with its hashed part, slot and master.
@@ -69,9 +75,8 @@ fn key_slots(table: &TableBuilder, caption: &'static str, column: SaidColumn, ce
     ];
     let rows = redis.rows.iter().flat_map(|row| {
         row.keys.iter().zip(&row.typed_keys).map(move |(key, typed)| {
-            let cells =
-                [Text::key(typed).into(), cell(key).into(), Cell::index(Some(key.slot)), Cell::index(key.master)];
-            Row::new(cells).describing(Pick::Key { id: row.id })
+            let [slot, master] = name_values((key.slot, key.master)).map(|value| table.cell(value));
+            Row::new([Text::key(typed).into(), cell(key).into(), slot, master]).describing(Pick::Key { id: row.id })
         })
     });
     // An id that is not listed has several names.

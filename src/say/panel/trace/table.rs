@@ -168,7 +168,7 @@ fn partition_cell(table: &TableBuilder, topic: &TopicSettings, side: &TraceSide)
     {
         return Cell::from(format!("{partition} ({shard_id})"));
     }
-    table.route(side.route())
+    table.cell(side.route())
 }
 
 pub(super) fn code(code: String) -> Cell {

@@ -1,0 +1,128 @@
+//! The rows of the tables that list keys. A report has only the heaviest keys, as labels, so these rows are read from the scenario.
+
+use alloc::{boxed::Box, vec::Vec};
+
+use super::{CsvPart, InputRow, text_field, writer::Writer};
+use crate::{
+    redis::{hashed_part, slot},
+    report::list::{ExactKey, visit_keys},
+    say::{
+        Voice,
+        panel::{change, mapping, redis},
+        table::{TableBuilder, Value},
+    },
+    scenario::Scenario,
+};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum KeyTable {
+    Mapping,
+    Change,
+    RedisPatterns,
+    RedisKeys,
+    RedisRenames,
+}
+
+impl KeyTable {
+    /// `None` for a table of anything but keys.
+    pub fn from_id(id: &str) -> Option<Self> {
+        match id {
+            "mapping" => Some(Self::Mapping),
+            "change" => Some(Self::Change),
+            "redis" => Some(Self::RedisPatterns),
+            "redis-keys" => Some(Self::RedisKeys),
+            "redis-renames" => Some(Self::RedisRenames),
+            _ => None,
+        }
+    }
+
+    /// Writes the rows of a part's keys, and returns the number of those keys.
+    pub fn write(self, voice: &Voice, scenario: &Scenario, part: &CsvPart, out: &mut Writer) -> usize {
+        let mut fields = Fields { builder: TableBuilder { voice, id: "", page: 0..0 }, out, texts: Vec::new() };
+        let report = voice.report;
+        // A panel that needs keys ignores record counts.
+        if report.shown().keys.rows.is_empty() {
+            return 0;
+        }
+        let write_key: &mut dyn FnMut(&ExactKey) = match self {
+            Self::Mapping => {
+                let input_row = mapping::table::has_key_column(&report.keys).then(|| InputRow::of(&report.keys));
+                &mut move |key| fields.mapping_row(key, input_row)
+            }
+            Self::Change => &mut |key| {
+                fields.out.field(key.names[0]);
+                fields.end_row(change::tables::key_values(&key.row));
+            },
+            Self::RedisPatterns | Self::RedisKeys | Self::RedisRenames => {
+                let masters = scenario.effective_redis().cluster().owners();
+                &mut move |key| fields.redis_rows(self, key, &masters)
+            }
+        };
+        visit_keys(scenario, self == Self::Change, part.partition, part.rows.clone(), write_key)
+    }
+}
+
+struct Fields<'a> {
+    builder: TableBuilder<'a>,
+    out: &'a mut Writer,
+    /// The text of each value so far that is not a number. There are only a few.
+    texts: Vec<(Value, Option<Box<[u8]>>)>,
+}
+
+impl Fields<'_> {
+    /// `input_row` is `None` if the table has no key column.
+    fn mapping_row(&mut self, ExactKey { row, names, .. }: &ExactKey, input_row: Option<InputRow>) {
+        match (input_row, *names) {
+            (None, _) => {}
+            (Some(InputRow::RecordCount), [None, _]) => self.value(mapping::table::OTHER_KEYS),
+            (Some(InputRow::KeyPerTopic), both) => both.into_iter().for_each(|name| self.out.field(name)),
+            (Some(_), [name, _]) => self.out.field(name),
+        }
+        self.end_row(mapping::table::key_values(row, self.builder.voice.report.is_single()));
+    }
+
+    /// `masters` has the master of each slot.
+    fn redis_rows(&mut self, kind: KeyTable, key: &ExactKey, masters: &[Option<u16>]) {
+        let row = key.names[0].map(|_| key.row.id as usize);
+        let (Some(key), table) = (key.in_topics, &self.builder.voice.report.redis.table) else { return };
+        let locate = |name: &[u8]| {
+            let slot = slot(name).get();
+            (slot, masters.get(usize::from(slot)).copied().flatten())
+        };
+        if kind == KeyTable::RedisPatterns {
+            let places: Vec<_> = table.of_listed(key).iter().map(|name| locate(name)).collect();
+            if places.len() == table.patterns.len() {
+                self.out.field(Some(key[0]));
+                self.end_row(redis::tables::pattern_values(&places));
+            }
+        } else if !table.is_repeated(key[0]) {
+            table.each_name(row, key, &mut |typed, hashed| {
+                self.out.field(Some(typed));
+                self.out.field(Some(if kind == KeyTable::RedisKeys { hashed_part(hashed) } else { hashed }));
+                self.end_row(redis::tables::name_values(locate(hashed)));
+            });
+        }
+    }
+
+    fn end_row(&mut self, values: impl IntoIterator<Item = Value>) {
+        for value in values {
+            self.value(value);
+        }
+        self.out.end_row();
+    }
+
+    fn value(&mut self, value: Value) {
+        match value {
+            Value::Index(index) => self.out.number(index.into()),
+            Value::Weight(weight) => self.out.number(weight),
+            _ => {
+                let known = self.texts.iter().position(|(known, _)| *known == value).unwrap_or_else(|| {
+                    let text = text_field(&self.builder.cell(value).text.plain());
+                    self.texts.push((value, text.map(Box::from)));
+                    self.texts.len() - 1
+                });
+                self.out.field(self.texts[known].1.as_deref());
+            }
+        }
+    }
+}
