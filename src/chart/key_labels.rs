@@ -23,7 +23,12 @@ pub(super) fn label(report: &Report, key: &str, max_columns: usize) -> Option<St
     distinct::label(visible(key), report.listed_keys(), max_columns)
 }
 
-/// The same for a key that is named in any case.
+/// The same for a chart that shortens no name.
+pub(super) fn whole(key: &str, max_columns: usize) -> Option<&str> {
+    Some(visible(key)).filter(|key| columns(key) <= max_columns)
+}
+
+/// Like [`label`], for a key that is named in any case.
 pub(super) fn fit(report: &Report, key: &str, max_columns: usize) -> String {
     distinct::shorten(visible(key), report.listed_keys(), max_columns)
 }

@@ -1,18 +1,21 @@
 //! The Load chart: a row for each partition, with its share of the topic's traffic. Two topics stand side by side on one scale.
 //!
-//! The [`model`] reads the report once. [`rows`] draws it, with the [`labels`] that fit. Where the rows would be too low, [`columns`]
+//! The [`model`] reads the report once. [`rows`] draws it, with the [`labels`] that fit. No name is cut: a chart
+//! that lacks the room for whole ones has badges and [`footnotes`]. Where the rows would be too low, [`columns`]
 //! shows all partitions, and only the busiest have a row. Lengths are in CSS pixels.
 
 use alloc::{format, string::String, vec::Vec};
 
 use self::{
     columns::Columns,
+    footnotes::Footnotes,
     model::{Scale, Topic},
     rows::Rows,
 };
 use super::{
     Chart,
     geometry::Rect,
+    marked::Role,
     number,
     pen::{MEAN_DASH, Pen},
     placement::Space,
@@ -25,6 +28,7 @@ use crate::{report::Report, text::labels::fill_all};
 
 pub(super) mod candidate;
 mod columns;
+mod footnotes;
 mod labels;
 mod model;
 mod rows;
@@ -56,15 +60,24 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
         return small::compose(pen, report, sides, states);
     }
     let scale = Scale::of(pen, report);
-    let topics: Vec<_> = sides.iter().map(|side| Topic::of(pen, report, *side, states, &scale)).collect();
+    let mut topics: Vec<_> = sides.iter().map(|side| Topic::of(pen, report, *side, states, &scale)).collect();
     let gap = (pen.look.width * GAP_FRACTION).round();
     let width = ((pen.look.width + gap) / topics.len() as f64 - gap).floor();
     let top = if report.is_single() { 0.0 } else { TEXT_LINE };
     let most_rows = topics.iter().map(|topic| topic.rows.len()).max().unwrap_or(0).max(1);
-    let row_height = ((pen.look.height - top - rows::HEADER_HEIGHT) / most_rows as f64).floor().min(MAX_ROW_HEIGHT);
-    let rows = Rows::new(pen, &topics, width, report);
+    let mut rows = Rows::new(pen, &topics, width);
+    let mut footnotes = Footnotes::default();
+    if topics.iter().any(|topic| rows.would_cut(pen, topic)) {
+        let for_rows = top + rows::HEADER_HEIGHT + MIN_ROW_HEIGHT * most_rows as f64;
+        let for_chart = if for_rows <= pen.look.height { for_rows } else { MIN_HEIGHT_FOR_BUSIEST };
+        topics.iter_mut().for_each(Topic::lighten_all_but_hot_keys);
+        footnotes = Footnotes::new(&topics, pen.look.height - for_chart);
+        rows.use_badges(pen, &topics, &footnotes);
+    }
+    let height = pen.look.height - footnotes.height() - top;
+    let row_height = ((height - rows::HEADER_HEIGHT) / most_rows as f64).floor().min(MAX_ROW_HEIGHT);
     for ((index, topic), side) in (0..).zip(&topics).zip(sides) {
-        let area = Rect::new((width + gap) * f64::from(index), top, width, pen.look.height - top);
+        let area = Rect::new((width + gap) * f64::from(index), top, width, height);
         if !report.is_single() {
             let title =
                 fill_all(pen.look.labels.partition_of(), &[("topic", &report.settings.topic(side.topic()).name)]);
@@ -77,6 +90,7 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
             draw_overview(pen, topic, &rows, area, index);
         }
     }
+    footnotes.draw(pen, report, states.marked_keys().pop().filter(|key| key.role != Role::Typed), sides[0]);
 }
 
 fn mean_label(pen: &Pen, topic: &Topic) -> String {
@@ -86,7 +100,7 @@ fn mean_label(pen: &Pen, topic: &Topic) -> String {
 /// A column for each partition, above the rows of the busiest.
 fn draw_overview(pen: &mut Pen, topic: &Topic, rows: &Rows, area: Rect, keyboard_row: u32) {
     const SWATCH_WIDTH: f64 = 18.0;
-    let count = if pen.look.height < MIN_HEIGHT_FOR_BUSIEST { 1 } else { BUSIEST_ROWS };
+    let count = if area.bottom() + footnotes::LINE < MIN_HEIGHT_FOR_BUSIEST { 1 } else { BUSIEST_ROWS };
     let rows_top = area.bottom() - BUSIEST_ROW_HEIGHT * count as f64;
     let baseline = rows_top - columns::NUMBERS_HEIGHT - if count > 1 { TEXT_LINE + 4.0 } else { 4.0 };
     let top = area.y + 2.0 * TEXT_LINE;

@@ -1,4 +1,4 @@
-//! The Plan chart: a bar for each candidate partition count, with the busiest consumer's share of the traffic.
+//! The Plan chart: a bar for each candidate partition count, with the busiest consumer's share of the traffic, or of a stated capacity.
 //!
 //! If the keys keep changing, the whisker of a marked count shows the range for other keys with the same traffic. Where bars would be too thin, a line and
 //! a band replace them. Lengths are in CSS pixels.
@@ -26,7 +26,7 @@ use super::{
 use crate::{
     report::{
         Pick, Report,
-        plan::{Outcome, PlanReport, PlanRow},
+        plan::{EPSILON, Outcome, PlanReport, PlanRow, TARGET},
     },
     text::labels::{fill, fill_all},
 };
@@ -37,6 +37,8 @@ const MARGINS: f64 = 64.0;
 const HEADROOM: f64 = 34.0;
 /// Ticks above 100%, allowing for rounding, have no label.
 const MAX_TICK: f64 = 1.0001;
+/// Higher shares of a capacity are too long for the margin.
+const MAX_CAPACITY_TICK: f64 = 99.0;
 const MIN_BAR_PITCH: f64 = 4.0;
 const BAR_FRACTION: f64 = 0.76;
 const MAX_BAR_WIDTH: f64 = 64.0;
@@ -64,19 +66,19 @@ struct Bars<'a> {
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option<()> {
     let plan = report.plan.as_deref()?;
     let (theme, labels, rows) = (pen.theme, &pen.look.labels, &plan.by_count);
-    // A consumer that could handle more than all of the traffic needs no line.
-    let capacity = plan.capacity_share.filter(|share| *share <= 1.0);
+    let (capacity, unit) = (plan.capacity_share, plan.chart_unit());
     let peak = report.shared_peak(|report| {
         let tops = report.plan.iter().flat_map(|plan| plan.by_count.iter().map(|row| top(plan, row)));
         tops.fold(capacity.unwrap_or(0.0), f64::max)
     });
     let (from, to) = (f64::from(rows.first()?.count) - 0.5, f64::from(rows.last()?.count) + 0.5);
+    let max_tick = if capacity.is_some() { MAX_CAPACITY_TICK } else { MAX_TICK };
     let x = Axis { from, to, min_tick_step: None, label: &|_| String::new() };
     let y = Axis {
         from: 0.0,
-        to: peak / (1.0 - HEADROOM / (pen.look.height - MARGINS)).max(0.5),
+        to: peak / unit / (1.0 - HEADROOM / (pen.look.height - MARGINS)).max(0.5),
         min_tick_step: Some(0.001),
-        label: &|share| if share > MAX_TICK { String::new() } else { number::percent_tenths(share, labels) },
+        label: &|share| if share > max_tick { String::new() } else { number::percent_tenths(share, labels) },
     };
     let pitch = (pen.look.width - MARGINS) / rows.len() as f64;
     let plot = Plot::draw(pen, x, y, if pitch < MIN_BAR_PITCH { line_and_band(plan, &theme) } else { Vec::new() })?;
@@ -92,7 +94,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     let (area, markers) = (plot.area(), markers.filter(|marker| plan.row(marker.outcome.count).is_some()).collect());
     let bars = Bars { plan, plot, pitch, markers };
 
-    let title = |topic: &str| fill_all(labels.plan_title(), &[("topic", topic)]);
+    let title = if capacity.is_some() { labels.plan_capacity_title() } else { labels.plan_title() };
+    let title = |topic: &str| fill_all(title, &[("topic", topic)]);
     let room = pen.look.width - Font::STRONG.words_width(&title(""));
     let topic = topic_labels::fit(report, plan.of.select(Side::A, Side::B), Font::STRONG, room);
     pen.text_left((0.0, LINE_HEIGHT / 2.0 + 1.0), Font::STRONG, theme.ink, &title(&topic));
@@ -101,15 +104,17 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     for row in rows {
         bars.draw_bar(pen, row, states);
     }
-    for (share, color, dash) in [(Some(plan.floor), theme.ink, MEAN_DASH), (capacity, theme.off, MISMATCH_DASH)] {
-        let Some((_, y)) = share.map(|share| bars.plot.at(from, share)) else { continue };
+    let target = (capacity.map(|share| share * TARGET), theme.ink3, MISMATCH_DASH);
+    for (share, color, dash) in [(Some(plan.floor), theme.ink, MEAN_DASH), target, (capacity, theme.off, MISMATCH_DASH)]
+    {
+        let Some((_, y)) = share.map(|share| bars.plot.at(from, share / unit)) else { continue };
         pen.dashed_hline(area.x, area.right(), y, STROKE, color, dash);
         space.reserve(Rect { y, height: 1.0, ..area });
     }
     bars.draw_labels(pen, &mut space);
     if let Some(row) = rows.iter().rfind(|row| states.is_hovered(&pick(row))) {
-        let [consumer, partition] =
-            [row.total_consumer_share, row.total_partition_share].map(|share| number::percent_tenths(share, labels));
+        let [consumer, partition] = [row.total_consumer_share, row.total_partition_share]
+            .map(|share| number::percent_tenths(share / unit, labels));
         let (name, value) =
             (&format!("{}: {consumer}", row.count), &format!("{} {partition}", labels.busiest_partition()));
         let tooltip = Tooltip { name, value, color: theme.ink2, has_focus_ring: states.is_focused(&pick(row)) };
@@ -128,14 +133,16 @@ fn top(plan: &PlanReport, row: &PlanRow) -> f64 {
 }
 
 fn line_and_band(plan: &PlanReport, theme: &Theme) -> Vec<Series> {
-    let points = |share: fn(&PlanRow) -> f64| plan.by_count.iter().map(move |row| (f64::from(row.count), share(row)));
+    let points = |share: fn(&PlanRow) -> f64| {
+        plan.by_count.iter().map(move |row| (f64::from(row.count), share(row) / plan.chart_unit()))
+    };
     let band = points(|row| row.other_keys.low).rev().chain(points(|row| row.other_keys.high));
     let band = (!plan.stable_keys).then(|| Series::Area { points: band.collect(), color: theme.edge });
     band.into_iter()
         .chain([Series::Line {
             points: points(|row| row.total_consumer_share).collect(),
             stroke: LINE_STROKE,
-            color: theme.on,
+            color: if plan.capacity_share.is_some() { theme.ink2 } else { theme.on },
         }])
         .collect()
 }
@@ -146,7 +153,7 @@ impl Bars<'_> {
     }
 
     fn y(&self, share: f64) -> f64 {
-        self.plot.at(0.0, share).1.round()
+        self.plot.at(0.0, share / self.plan.chart_unit()).1.round()
     }
 
     fn marker(&self, row: &PlanRow) -> Option<&Marker<'_>> {
@@ -180,7 +187,16 @@ impl Bars<'_> {
         let width = if is_thin { 1.0 } else { (self.pitch * BAR_FRACTION).min(MAX_BAR_WIDTH).round() };
         let color = marker.map_or(if is_hovered { theme.edge } else { theme.line2 }, |marker| marker.color);
         if !is_thin || marker.is_some() || is_hovered {
-            pen.rect((x - width / 2.0).round(), y, width, self.y(0.0) - y, color);
+            // A recommendation for more consumers can be too much for the present ones.
+            let is_over =
+                self.plan.capacity_share.is_some_and(|most| row.total_consumer_share > most * (1.0 + EPSILON));
+            pen.rect(
+                (x - width / 2.0).round(),
+                y,
+                width,
+                self.y(0.0) - y,
+                if is_over && color == theme.on { theme.off } else { color },
+            );
         }
         let [low, high] = [row.other_keys.low, row.other_keys.high].map(|share| self.y(share));
         if !is_thin && !self.plan.stable_keys && high < low && (marker.is_some() || is_hovered) {
@@ -204,6 +220,9 @@ impl Bars<'_> {
     fn draw_labels(&self, pen: &mut Pen, space: &mut Space) {
         let (theme, labels, rows, area) = (pen.theme, &pen.look.labels, &self.plan.by_count, self.plot.area());
         let [count_y, name_y] = [1.0, 2.0].map(|line| area.bottom() + LINE_HEIGHT * line);
+        let share = |row: &PlanRow| number::percent(row.total_consumer_share / self.plan.chart_unit(), labels);
+        let busiest = rows.iter().max_by(|one, other| one.total_consumer_share.total_cmp(&other.total_consumer_share));
+        let longest = busiest.map_or(0, |row| share(row).len()).max("100%".len());
         for row in rows {
             let y = self.y(top(self.plan, row));
             space.reserve(Rect::new(
@@ -215,13 +234,13 @@ impl Bars<'_> {
         }
         // Above a whisker, a share would be read as its end.
         let are_shares_inside = !self.plan.stable_keys
-            && self.pitch * BAR_FRACTION >= Font::STRONG.words_width("100%")
+            && self.pitch * BAR_FRACTION >= Font::STRONG.words_width(&"0".repeat(longest))
             && area.bottom() - self.y(self.plan.floor) >= LINE_HEIGHT + GAP
             && pen.look.forced.is_none();
         for row in rows.iter().filter(|_| are_shares_inside) {
             let (font, color) = self.marker(row).map_or((Font::LABEL, theme.ink), |_| (Font::STRONG, theme.surface));
             let position = (self.x(row.count), area.bottom() - f64::midpoint(LINE_HEIGHT, GAP));
-            pen.text_centered(position, font, color, &number::percent(row.total_consumer_share, labels));
+            pen.text_centered(position, font, color, &share(row));
         }
         let mut write = |places: &[(f64, f64)], font: Font, color, text: &str| {
             let places: Vec<_> =
@@ -232,7 +251,7 @@ impl Bars<'_> {
         };
         let widest = rows.last().map_or(0.0, |row| Font::STRONG.text_width(&row.count.to_string()));
         let step = number::label_step(self.pitch, widest + GAP);
-        let has_all_shares = self.plan.stable_keys && self.pitch >= Font::STRONG.text_width("100%");
+        let has_all_shares = self.plan.stable_keys && self.pitch >= Font::STRONG.width(longest);
         let notable = self.markers.iter().filter_map(|marker| self.plan.row(marker.outcome.count));
         let mut labelled: Vec<_> = Vec::new();
         for row in notable.chain(rows.iter().filter(|row| row.count.is_multiple_of(step))) {
@@ -246,7 +265,7 @@ impl Bars<'_> {
             write(&[(x, count_y)], font, color, &row.count.to_string());
             if !are_shares_inside && (marker.is_some() || has_all_shares) {
                 let places = [0.0, 0.5, 1.1, 2.0].map(|lines| (x, y - lines * LINE_HEIGHT));
-                write(&places, font, color, &number::percent(row.total_consumer_share, labels));
+                write(&places, font, color, &share(row));
             }
         }
         // From the left, so that a name can give way to the right. It has its count, since it may not be below its bar.

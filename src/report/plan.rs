@@ -179,6 +179,12 @@ pub struct Follower {
 }
 
 impl PlanReport {
+    /// The share of the traffic that the chart shows as 100%: a consumer's stated capacity, or else all.
+    #[cfg(feature = "say")]
+    pub(crate) fn chart_unit(&self) -> f64 {
+        self.capacity_share.unwrap_or(1.0)
+    }
+
     /// Whether any candidate partition count is enough, that is, [`action`](Self::action) is not `no-count`.
     #[doc(hidden)]
     pub fn has_recommendation(&self) -> bool {

@@ -29,6 +29,7 @@ choice! {
         SolidLineWithDot = "level",
         ThinLine = "thin",
         DashedLine = "dashed",
+        TargetLine = "target",
         DashedLineWithDiamond = "crosses",
         MatchingCell = "same",
         Diagonal = "diagonal",

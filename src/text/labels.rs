@@ -227,6 +227,7 @@ labels! {
     only_in = "onlyIn",
     keys_in_a = "keysInA",
     plan_title = "planTitle",
+    plan_capacity_title = "planCapacityTitle",
     below_join = "belowJoin",
     below_current = "belowCurrent",
     read_next = "readNext",

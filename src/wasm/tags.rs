@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
 use super::{Language, View};
 use crate::report::redis::{
-    TaggingReport, reading,
+    TaggingReport, beside, reading,
     switch::{SwitchPosition, TagSwitch},
 };
 use crate::scenario::Reading;
@@ -46,6 +46,12 @@ impl View {
     #[wasm_bindgen(getter, js_name = chartsCommand)]
     pub fn charts_command(&self) -> bool {
         self.command.is_some()
+    }
+
+    /// The hash-tag switch beside Mapping, Alignment and Load; `undefined` if there is none.
+    #[wasm_bindgen(js_name = listSwitch)]
+    pub fn list_switch(&self) -> Result<Option<Ts<TagSwitch>>, JsError> {
+        beside::switch(&self.scenario).map(|switch| switch.into_ts().map_err(JsError::from)).transpose()
     }
 
     /// What the hash-tag switch acts on.

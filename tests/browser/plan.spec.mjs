@@ -20,7 +20,6 @@ test('a file leads to a recommendation, and a selected count has its command', a
   await act(page, 'preview').click();
   await expect(page.locator('.fix code')).toContainText('--partitions 48');
   await act(page, 'back').click();
-  await menu(page, 'rates');
   await field(page, 'rate').fill('-5');
   await expect(field(page, 'rate')).toHaveAccessibleDescription(/positive number/);
   await settled(page);

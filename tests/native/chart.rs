@@ -22,6 +22,7 @@ mod numbers;
 mod samples;
 mod scale;
 mod slot_rows;
+mod whole_names;
 
 /// A picture to compare: file, chart, width, link, and what is said in [`Told`].
 const GOLDEN: &[(&str, Chart, f64, &str, &str)] = &[

@@ -23,6 +23,7 @@ import { FirstScreen, PHONE_WIDTH } from './first-screen.js';
 import { Footer } from './footer.js';
 import { JoinControls } from './join-controls.js';
 import { LastChange } from './last-change.js';
+import { ListSwitch } from './list-switch.js';
 import { OtherClients } from './other-clients.js';
 import { PreviewBar } from './preview-bar.js';
 import { PreviewFix } from './preview-fix.js';
@@ -63,6 +64,7 @@ export class App {
   #candidates;
   #addCandidate;
   #companions;
+  #listSwitch;
   #why;
   #lastChange;
   #details;
@@ -113,6 +115,8 @@ export class App {
     this.#candidates = new Candidates(context);
     this.#addCandidate = new AddCandidate(this.#imports, this.#candidates, signal);
     this.#companions = new Companions(context, openPanel);
+    this.#listSwitch = new ListSwitch(context, openPanel);
+    this.#tabs.element.append(this.#listSwitch.element);
     this.#why = new WhyStrip(context, openPanel);
     this.#lastChange = new LastChange(context);
     this.#details = new Details(context, parts.legend.element, () => this.#refresh());
@@ -129,7 +133,7 @@ export class App {
         frame: this.element,
         charts: this.#charts,
         controls: this.#controls,
-        companions: this.#companions.element,
+        secondary: [this.#listSwitch.element, this.#companions.element],
       },
       signal,
     );
@@ -303,6 +307,7 @@ export class App {
     this.#cards.update(now);
     const hasRoom = [this.#previewBar, this.#candidates, this.#cards].every(({ element }) => element.hidden);
     this.#companions.update(now, hasRoom);
+    this.#listSwitch.update(now, !this.#companions.hasSwitch && now.preview === null);
     this.#byCount.update(drawn);
     this.#otherClients.update(now);
     const inDetails = this.#details.open === 'more' ? this.#below : null;

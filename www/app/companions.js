@@ -75,6 +75,10 @@ export class Companions {
     this.element.hidden = shown.length === 0;
   }
 
+  get hasSwitch() {
+    return this.#shown.includes(this.#made.redis);
+  }
+
   draw() {
     for (const { view } of this.#shown) view.draw();
   }

@@ -20,21 +20,20 @@ export class FirstScreen {
   #frame;
   #charts;
   #controls;
-  #companions;
-  /** Marks where the small charts are on a wide screen. */
-  #home = new Comment();
+  /** What follows the chart on a phone, each with a marker of its place on a wide screen. */
+  #secondary;
   /** What follows the chart and its legend. It is moved here, so that the tab order matches the layout. */
   further = el('div', { class: 'further' });
 
   /**
-   * @param {{frame: HTMLElement, charts: HTMLElement, controls: import('./controls.js').Controls, companions: HTMLElement}} parts
+   * @param {{frame: HTMLElement, charts: HTMLElement, controls: import('./controls.js').Controls, secondary: HTMLElement[]}} parts
    * @param {AbortSignal} signal
    */
-  constructor({ frame, charts, controls, companions }, signal) {
+  constructor({ frame, charts, controls, secondary }, signal) {
     this.#frame = frame;
     this.#charts = charts;
     this.#controls = controls;
-    this.#companions = companions;
+    this.#secondary = secondary.map((element) => ({ element, home: new Comment() }));
     this.further.append(controls.further);
     addEventListener('resize', () => this.fit(), { signal });
   }
@@ -50,7 +49,7 @@ export class FirstScreen {
     if (!this.#charts.offsetParent) return;
     const isPhone = this.#frame.clientWidth < PHONE_WIDTH;
     this.#controls.split(isPhone);
-    this.#placeCompanions(isPhone);
+    this.#placeSecondary(isPhone);
     this.#measure();
   }
 
@@ -61,11 +60,13 @@ export class FirstScreen {
   }
 
   /** @param {boolean} isPhone */
-  #placeCompanions(isPhone) {
-    if (isPhone === (this.#companions.parentNode === this.further)) return;
-    if (isPhone) {
-      this.#companions.replaceWith(this.#home);
-      this.further.append(this.#companions);
-    } else this.#home.replaceWith(this.#companions);
+  #placeSecondary(isPhone) {
+    for (const { element, home } of this.#secondary) {
+      if (isPhone === (element.parentNode === this.further)) continue;
+      if (isPhone) {
+        element.replaceWith(home);
+        this.further.append(element);
+      } else home.replaceWith(element);
+    }
   }
 }

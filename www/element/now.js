@@ -38,6 +38,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {() => string | undefined} goal what the fixes are for
  * @property {import('../base/engine.js').Offers} offers the clients and assignors, with their names
  * @property {import('../base/words.js').Words} words
+ * @property {() => import('../pkg/copartition.js').TagSwitch | undefined} listSwitch the hash-tag switch beside Mapping, Alignment and Load
  * @property {() => import('../pkg/copartition.js').Companion[]} companions the small charts beside the open panel's
  * @property {(name: string) => string} topicLabel a topic's name without what all topics' names share
  * @property {() => string | undefined} topicPattern what they share, such as `prod.*.v1`
@@ -96,6 +97,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     describe: (pick) => session.describe(pick),
     risks: (id) => session.view?.risks(session.speech.language, id) ?? [],
     goal: () => session.view?.goal(session.speech.language),
+    listSwitch: () => session.view?.listSwitch(),
     companions: () => session.view?.companions(session.speech.language) ?? [],
     topicLabel: (name) => session.view?.topicLabel(session.speech.language, name) ?? name,
     topicPattern: () => session.view?.topicPattern(),

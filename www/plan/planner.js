@@ -45,7 +45,7 @@ export class Planner {
   #bar;
   /** What tells screen readers that a rate is assumed. */
   #hints = { rate: el('span', { id: freshId(), hidden: true }), capacity: el('span', { id: freshId(), hidden: true }) };
-  /** Where the rates are in Lag, if Plan has them behind a button. @type {HTMLElement | null} */
+  /** Where the rates are in Lag, in the full page. @type {HTMLElement | null} */
   #ratesRow = null;
 
   /**
@@ -73,18 +73,20 @@ export class Planner {
     this.play = el('button', { type: 'button', class: 'plain', 'data-act': 'play-lag' });
     this.rows = {
       count: labelled(this.count.stepper),
-      consumers: labelled(this.consumers.stepper, this.assignor.element),
+      consumers: labelled(this.consumers.stepper),
+      rate: labelled(this.rate.input),
+      capacity: labelled(this.capacity.input),
+      assignor: labelled(this.assignor.element),
       keys: labelled(this.keys.element),
       a: labelled(this.keyed.a.column.element, this.keyed.a.salted, ...this.keyed.a.issues),
       b: labelled(this.keyed.b.column.element, this.keyed.b.salted, ...this.keyed.b.issues),
       topic: labelled(this.of.element, this.topic.element),
-      rate: labelled(this.rate.input),
-      capacity: labelled(this.capacity.input, this.play),
+      play: labelled(this.play),
     };
     const issues = [this.count, this.consumers, this.assignor, this.rate, this.capacity].map(({ issue }) => issue);
     const rows = Object.values(this.rows).map(({ element }) => element);
-    const [count, consumers, ...others] = rows;
-    const parts = fold ? [count, consumers, fold(others)] : rows;
+    const [count, consumers, rate, capacity, ...others] = rows;
+    const parts = fold ? [count, consumers, rate, capacity, fold(others)] : rows;
     this.#bar = el('div', { class: 'groupbar' }, ...parts, ...issues.map(({ element }) => element));
     controls.replaceChildren(this.#bar);
     if (fold) this.#ratesRow = rates;
@@ -131,7 +133,7 @@ export class Planner {
     row.hidden = !isLag;
     if (isLag === row.hasChildNodes()) return;
     if (isLag) return row.replaceChildren(el('div', { class: 'groupbar' }, ...rates, ...issues));
-    this.rows.topic.element.after(...rates);
+    this.rows.consumers.element.after(...rates);
     this.#bar.append(...issues);
     row.replaceChildren();
   }
@@ -160,7 +162,7 @@ export class Planner {
     });
     rows.consumers.show(word('consumers'));
     this.consumers.show({ report, words, draft, issue });
-    this.assignor.element.hidden = isLag;
+    rows.assignor.show(words.text('consumers.assignor'), !isLag);
     this.assignor.offer(words.lang, () => offers.assignors);
     this.assignor.update({
       ...state('assignor'),
@@ -176,15 +178,17 @@ export class Planner {
     for (const field of RATES) {
       const [{ input }, value] = [this[field], String(plan[field] ?? '')];
       const isAssumed = report.assumedRates?.includes(field) ?? false;
-      this[field].update({ ...state(field), value: isAssumed ? '' : value, label: rows[field].show(word(field)) });
+      const isBrief = this.#ratesRow !== null && !isLag;
+      rows[field].show(word(isBrief ? `${field}Short` : field));
+      this[field].update({ ...state(field), value: isAssumed ? '' : value, label: word(field) });
       setAttribute(input, 'inputmode', 'decimal');
       // As a placeholder, an assumed value is not in the way of typing.
-      setAttribute(input, 'placeholder', isAssumed ? value : isLag ? null : word('optional'));
+      setAttribute(input, 'placeholder', isAssumed ? value : isLag ? null : word(isBrief ? 'perSecond' : 'optional'));
       setAttribute(input, 'data-assumed', isAssumed);
-      if (isAssumed) setAttribute(input, 'title', words.text('plan.assumedRate'));
+      if (isAssumed || isBrief) setAttribute(input, 'title', isAssumed ? words.text('plan.assumedRate') : word(field));
       setText(this.#hints[field], isAssumed ? input.title : '');
     }
     setText(this.play, words.text('plan.play'));
-    this.play.hidden = isLag || !can.tools || plan.capacityShare === null;
+    rows.play.show('', !isLag && can.tools && plan.capacityShare !== null);
   }
 }

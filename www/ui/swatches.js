@@ -39,6 +39,7 @@ export const SWATCHES = {
   level: swatch(26, line(22, 'on', 2.5), dot(22, 4)),
   thin: swatch(26, line(26, 'off', 1.5)),
   dashed: swatch(26, DASHED),
+  target: swatch(26, line(26, 'ink3', 1.5, [6, 3])),
   crosses: swatch(26, DASHED, diamond(21)),
   same: box(20, { fill: 'on-mid', stroke: 'on', width: 1.5 }),
   diagonal: box(14, { fill: 'chrome' }, { d: 'M0 0l14 12', stroke: 'on-mid', width: 3 }),

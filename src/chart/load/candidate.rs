@@ -45,9 +45,9 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States,
     pen.text_centered((x, y), Font::LARGE, color, &share);
     let room = Font::STRONG_KEY.columns_in(x.max(width - x) - half - GAP);
     let hot_key = load.busiest_key.as_ref().filter(|_| heat.is_orange && load.has_hot_key());
-    match hot_key.and_then(|key| key_labels::label(report, key, room)) {
-        Some(name) if x > width / 2.0 => pen.text_right((x - half - GAP, y), Font::STRONG_KEY, color, &name),
-        Some(name) => pen.text_left((x + half + GAP, y), Font::STRONG_KEY, color, &name),
+    match hot_key.and_then(|key| key_labels::whole(key, room)) {
+        Some(name) if x > width / 2.0 => pen.text_right((x - half - GAP, y), Font::STRONG_KEY, color, name),
+        Some(name) => pen.text_left((x + half + GAP, y), Font::STRONG_KEY, color, name),
         None => {}
     }
 }

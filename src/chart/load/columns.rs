@@ -101,7 +101,12 @@ impl<'a> Columns<'a> {
                     keep_inside(rect.center_x(), MIN_DISTINCT_WIDTH, 0.0..=pen.look.width) - MIN_DISTINCT_WIDTH / 2.0;
                 rect.width = MIN_DISTINCT_WIDTH;
             }
-            let color = if is_thin && tone == Tone::Plain { theme.rest } else { colors(pen, tone, emphasis).0 };
+            let color = match tone {
+                // A column has no room for an outline.
+                Tone::Plain | Tone::BesideHotKey | Tone::Bucket if emphasis >= Emphasis::Selected => theme.ink,
+                Tone::Plain if is_thin => theme.rest,
+                _ => colors(pen, tone).0,
+            };
             pen.fill_rect(Rect { y: rect.y.min(rect.bottom() - 1.0), height: rect.height.max(1.0), ..rect }, color);
         };
         match self.part(index, [row.fixed, row.length]) {

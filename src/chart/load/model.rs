@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Among many keys, one with less than this fraction of a bar's mean has no segment.
-const MIN_HEAVY: f64 = 0.1;
+pub(super) const MIN_HEAVY: f64 = 0.1;
 
 /// The shares at the end of the axis, now and in the previous report.
 pub(super) struct Scale<'a> {
@@ -46,13 +46,12 @@ impl<'a> Scale<'a> {
     }
 }
 
-/// Why a key is named even if its segment has no room, the strongest reason last.
+/// Why a key stands out, the strongest reason last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Emphasis {
     None,
     /// A typed key, or that of the why strip.
     Followed,
-    Headline,
     Selected,
     Draft,
 }
@@ -119,6 +118,8 @@ pub(super) struct Topic<'a> {
     pub goal: Option<(f64, &'a str)>,
     /// The index of the row that the headline would be about.
     pub leading: Option<usize>,
+    /// The id of its hot key.
+    pub headline: Option<u32>,
     pub has_few_keys: bool,
 }
 
@@ -136,11 +137,7 @@ impl<'a> Topic<'a> {
                 share: piece.share,
                 length: piece.share / scale.max,
                 tone: heat.tone(index, Some(piece)),
-                emphasis: if headline.is_some_and(|hot| hot.id == piece.id) {
-                    Emphasis::Headline
-                } else {
-                    Emphasis::None
-                },
+                emphasis: Emphasis::None,
             };
             let is_heavy = |one: &Segment| has_few_keys || one.tone != rest_tone || one.share >= MIN_HEAVY * mean_share;
             Row {
@@ -165,6 +162,7 @@ impl<'a> Topic<'a> {
             mean: (mean_share / scale.max).min(1.0),
             goal: scale.goal.map(|(multiple, label)| (multiple * load.fair_share / scale.max, label)),
             leading: headline.map(|hot| hot.partition).or(load.busiest).map(|partition| load.bar_index(partition)),
+            headline: headline.map(|hot| hot.id),
             has_few_keys,
         }
     }
@@ -229,6 +227,14 @@ impl<'a> Topic<'a> {
         }
     }
 
+    /// Beside a hot key, a badge on another dark segment would seem to mark a second one.
+    pub fn lighten_all_but_hot_keys(&mut self) {
+        for row in self.rows.iter_mut().filter(|row| row.rest_tone == Tone::Hot && self.headline.is_some()) {
+            row.rest_tone = Tone::BesideHotKey;
+            row.segments.iter_mut().for_each(|segment| segment.tone = Tone::BesideHotKey);
+        }
+    }
+
     /// Moves each bar back towards its previous length, by the part of the transition that remains. The numbers are the new ones.
     fn move_from(&mut self, before: &Before, side: Side, scale: &Scale, has_ghosts: bool) {
         let (previous, progress) = (before.charted_report().load.topic(side.topic()), before.progress);
@@ -269,7 +275,9 @@ impl<'a> Topic<'a> {
         };
         let selected = self.rows.iter().max_by_key(|row| urgency(row)).filter(|row| urgency(row) > 0 && !is_shown(row));
         if selected.is_some() && rows.len() == count {
-            rows.remove(rows.iter().rposition(|row| row.emphasis() < Emphasis::Headline).unwrap_or(count - 1));
+            let leading = self.headline.and(self.leading).map(|index| self.rows[index].pick);
+            let can_go = |row: &&Row| row.emphasis() < Emphasis::Selected && Some(row.pick) != leading;
+            rows.remove(rows.iter().rposition(can_go).unwrap_or(count - 1));
         }
         rows.extend(selected);
         (rows, selected.is_some())
@@ -277,11 +285,10 @@ impl<'a> Topic<'a> {
 }
 
 /// The colours of a bar's part, and of text on it.
-pub(super) fn colors(pen: &Pen, tone: Tone, emphasis: Emphasis) -> (Rgb, Rgb) {
+pub(super) fn colors(pen: &Pen, tone: Tone) -> (Rgb, Rgb) {
     let theme = pen.theme;
     match tone {
         Tone::Hot | Tone::HotKey => (theme.off, theme.text_on_off),
-        _ if emphasis >= Emphasis::Selected => (theme.ink, theme.surface),
         // Forced colours have no pale ones.
         _ if pen.look.forced.is_some() => (theme.rest, theme.rest_text),
         Tone::BesideHotKey | Tone::Bucket => (theme.off_mid, theme.ink),

@@ -4,9 +4,10 @@ use alloc::{vec, vec::Vec};
 
 use super::{
     TEXT_LINE,
-    labels::{Label, Labeller, PADDING},
+    footnotes::{Footnotes, draw_badge},
+    labels::{GAP, Label, Labeller, PADDING},
     mean_label,
-    model::{Emphasis, Row, RowState, Topic, colors},
+    model::{Emphasis, MIN_HEAVY, Row, RowState, Topic, colors},
 };
 use crate::{
     chart::{
@@ -17,8 +18,8 @@ use crate::{
         placement::{LINE_HEIGHT, Space},
         scene::Font,
     },
-    report::{Pick, Report},
-    text::labels::fill,
+    report::Pick,
+    text::{distinct::MIN_COLUMNS, labels::fill, shorten::columns},
 };
 
 /// A line of text, and the pointer at the mean.
@@ -43,11 +44,15 @@ pub(super) struct Rows<'a> {
     /// From a row's left edge to its bar.
     margin: f64,
     is_narrow: bool,
-    report: &'a Report,
+    /// From the start of a bar to the end of its row, and to that of the scale.
+    end: f64,
+    scale_width: f64,
+    /// `None` if the rows have names.
+    badges: Option<&'a Footnotes<'a>>,
 }
 
 impl<'a> Rows<'a> {
-    pub fn new(pen: &Pen, topics: &[Topic], width: f64, report: &'a Report) -> Self {
+    pub fn new(pen: &Pen, topics: &[Topic], width: f64) -> Self {
         let is_narrow = width < MIN_ROOMY_WIDTH;
         let last_rows = topics.iter().flat_map(|topic| topic.rows.iter().rev().take(2));
         let numbers =
@@ -57,14 +62,35 @@ impl<'a> Rows<'a> {
         let [least, most] = extremes.map(|share| Font::STRONG.text_width(&number::percent(share, &pen.look.labels)));
         let number_width = (numbers.fold(0.0, f64::max) + if is_narrow { 4.0 } else { 14.0 }).ceil();
         let margin = (number_width + least.max(most) + if is_narrow { 9.0 } else { 18.0 + ICON_SIZE }).ceil();
-        Self { number_width, margin, is_narrow, report }
+        let end = (width - margin - MARK_STROKE).max(1.0);
+        let scale_width = end - if end < MIN_WIDTH_FOR_NAMES { 0.0 } else { (end * NAMES_FRACTION).round() };
+        Self { number_width, margin, is_narrow, end, scale_width, badges: None }
+    }
+
+    /// Whether a row lacks the room for its hot key's name, or for its heaviest key's if that is long.
+    pub fn would_cut(&self, pen: &Pen, topic: &Topic) -> bool {
+        topic.rows.iter().any(|row| {
+            let Some(lead) = row.segments.iter().find(|key| key.id.is_some()) else { return false };
+            let is_heavy = topic.has_few_keys || lead.share >= MIN_HEAVY * topic.mean_share;
+            let mut labeller = Labeller::new(pen, row, self.scale_width, self.end);
+            labeller.add_names(1);
+            labeller.named == 0
+                && (lead.id == topic.headline || (is_heavy && lead.name.map(columns) > Some(MIN_COLUMNS)))
+        })
+    }
+
+    /// Replaces the names by badges. Among few keys, each bar leaves room for its count.
+    pub fn use_badges(&mut self, pen: &Pen, topics: &[Topic], footnotes: &'a Footnotes) {
+        let rows = topics.iter().filter(|topic| topic.has_few_keys).flat_map(|topic| &topic.rows);
+        if let Some(count) = rows.filter_map(|row| row.keys).max().map(|keys| number::keys(keys, &pen.look.labels)) {
+            self.scale_width = (self.end - Font::LABEL.text_width(&count) - GAP).floor().max(1.0);
+        }
+        self.badges = Some(footnotes);
     }
 
     /// The part of an area that the scale spans.
     fn plot(&self, area: Rect) -> Rect {
-        let width = (area.width - self.margin - MARK_STROKE).max(1.0);
-        let for_names = if width < MIN_WIDTH_FOR_NAMES { 0.0 } else { (width * NAMES_FRACTION).round() };
-        Rect { x: area.x + self.margin, width: width - for_names, ..area }
+        Rect { x: area.x + self.margin, width: self.scale_width, ..area }
     }
 
     /// Every row, below the labels of the mean and the goal. A key is a stop of the keyboard only in the first topic.
@@ -117,25 +143,22 @@ impl<'a> Rows<'a> {
         pen.rect(plot.x - 1.0, rect.y, 1.0, rect.height, theme.edge);
         self.draw_margin(pen, row, Rect { x: rect.x, ..bar });
 
-        let is_brief = self.is_narrow && !row.is_hot;
-        let end = rect.right() - MARK_STROKE - plot.x;
-        let labels = Labeller { pen, row, report: self.report, width: plot.width, end, is_brief }.labels();
-        let area_of = |label: &Label| {
-            Rect::new(bar.x + label.x, bar.center_y() - LINE_HEIGHT / 2.0, label.right() - label.x, LINE_HEIGHT)
-        };
-        // The first region at a point wins, so these precede the segments below them.
-        for (id, area) in labels.iter().filter_map(|label| Some((label.over_others?, area_of(label)))) {
-            pen.hits.add_pointer_only(Pick::Key { id }, Shape::Rect(area), Layer::Front);
+        let mut labeller = Labeller::new(pen, row, self.scale_width, self.end);
+        match self.badges {
+            Some(footnotes) => labeller.add_badges(footnotes),
+            // A selected row has its numbers after the bar.
+            None => labeller.add_names(if row.state < RowState::Pinned { usize::MAX } else { row.is_hot.into() }),
         }
+        let is_brief = self.is_narrow && !row.is_hot && self.badges.is_none();
+        labeller.add_count(1 + u32::from(is_brief), x_of(plot, topic.mean) - plot.x);
+        let labels = labeller.labels;
         draw_bar(pen, row, bar, keyboard_row);
         draw_marks(pen, topic, row, plot, &labels);
-        for label in labels {
-            let area = area_of(&label);
-            if let Some(color) = label.background {
-                let (x, right) = (area.x - PADDING, (area.right() + PADDING).min(x_of(plot, row.fixed)));
-                pen.fill_rect(Rect { x, width: right - x, ..area }, color);
+        for Label { x, text, style } in labels {
+            match style {
+                Some((font, color)) => pen.text_left((bar.x + x, bar.center_y()), font, color, &text),
+                None => draw_badge(pen, (bar.x + x, bar.center_y()), &text),
             }
-            pen.text_left((area.x, bar.center_y()), label.font, label.color, &label.text);
         }
     }
 
@@ -168,13 +191,13 @@ fn draw_bar(pen: &mut Pen, row: &Row, plot: Rect, keyboard_row: Option<u32>) {
     if spread.width >= MARK_STROKE {
         pen.dashed_outline(spread, pen.theme.edge);
     }
-    let rest_color = colors(pen, row.rest_tone, Emphasis::None).0;
+    let rest_color = colors(pen, row.rest_tone).0;
     if row.fixed > 0.0 {
         pen.fill_rect(Rect { width: fixed.width.max(1.0), ..fixed }, rest_color);
     }
     let mut selected = Vec::new();
     for (segment, ends) in row.stacked() {
-        let (rect, color) = (span(plot, ends), colors(pen, segment.tone, segment.emphasis).0);
+        let (rect, color) = (span(plot, ends), colors(pen, segment.tone).0);
         if color != rest_color && rect.width > 0.0 {
             pen.fill_rect(rect, color);
         }

@@ -114,11 +114,3 @@ fn bars_travel_to_their_new_lengths() {
     assert!(lengths[0] < lengths[1] && lengths[1] < lengths[2], "{lengths:?}");
     assert!(marks(&report, &at(1.0)) == marks(&report, &still));
 }
-
-#[test]
-fn a_name_that_covers_other_keys_counts_them() {
-    let rows = "checkout-session:7f3c9a12:line-items;checkout-session:c41e08d6:line-items;checkout-session:0b:shipping";
-    let report = report(&link::read(&format!("v1:a=1&b=1&panel=load&rows={rows}"), None).0, Vec::new());
-    let texts = texts(&report, &Look { pin: Some(Pick::Key { id: 0 }), ..look(&report, 358.0, 300.0) });
-    assert_eq!(texts.iter().filter(|text| text.contains("7f3c9") && text.ends_with(" +2")).count(), 2, "{texts:?}");
-}

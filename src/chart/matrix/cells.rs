@@ -1,12 +1,13 @@
 //! The Matrix chart for few partitions: a grid with topic A's partitions as rows and topic B's as columns.
 //!
-//! Up to 40 keys, a cell has their [`Names`], or else a mark for each. With more, it shows its only key or its number of keys.
+//! Up to 40 keys, every cell has their [`Names`], or else every cell has a mark for each. With more, it shows its only key or its number of keys.
 //! Lengths are in CSS pixels.
 
 use alloc::{
     format,
     string::{String, ToString},
     vec,
+    vec::Vec,
 };
 
 use super::{
@@ -21,7 +22,9 @@ use crate::{
     chart::{
         geometry::{Rect, clamp},
         hit::Layer,
-        key_labels, number,
+        key_labels,
+        marked::PILL_HEIGHT,
+        number,
         pen::Pen,
         scene::Font,
         side::Side,
@@ -64,7 +67,7 @@ struct Grid {
 }
 
 impl Grid {
-    fn new(pen: &Pen, report: &Report) -> Self {
+    fn new(pen: &Pen, report: &Report, height: f64) -> Self {
         let (rows, columns) = (report.settings.a.partitions, report.settings.b.partitions);
         let (left, top, margin_bottom) = if pen.is_small {
             (SMALL_MARGIN_LEFT, CELL_GAP, SMALL_MARGIN_BOTTOM)
@@ -75,7 +78,7 @@ impl Grid {
             |length: f64, cells: u32, max| clamp(((length + CELL_GAP) / f64::from(cells)).floor(), MIN_PITCH, max);
         let name_pitch = Font::KEY.width(key_labels::widest(report)).ceil() + CELL_GAP + 4.0 * TEXT_PADDING;
         let column_pitch = pitch(pen.look.width - left, columns, name_pitch.max(MAX_PITCH));
-        let row_pitch = pitch(pen.look.height - top - margin_bottom, rows, MAX_PITCH);
+        let row_pitch = pitch(height - top - margin_bottom, rows, MAX_PITCH);
         Self { left, top, column_pitch, row_pitch, rows, columns }
     }
 
@@ -99,8 +102,14 @@ impl Grid {
 }
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let grid = Grid::new(pen, report);
-    let cells = &report.alignment.cells;
+    let (mut grid, cells) = (Grid::new(pen, report, pen.look.height), &report.alignment.cells);
+    let has_keys = report.has_key_marks() && !pen.is_small;
+    let names = |cell: &Cell| Names::new(pen, report, cell, grid.cell(cell.a, cell.b));
+    let names: Option<Vec<_>> = has_keys.then(|| cells.iter().map(names).collect()).flatten();
+    if has_keys && names.is_none() {
+        // A selected key's label goes below the grid if the marks leave it no other place.
+        grid = Grid::new(pen, report, pen.look.height - PILL_HEIGHT);
+    }
     let area = grid.cell(0, 0).union(grid.cell(grid.rows - 1, grid.columns - 1));
     if pen.is_small {
         draw_letters(pen, area);
@@ -112,8 +121,12 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     draw_empty_grid(pen, &grid, report);
     draw_ghosts(pen, &grid, cells);
     draw_cells(pen, &grid, report, states);
-    if report.has_key_marks() {
-        draw_keys(pen, &grid, report, states);
+    match &names {
+        Some(names) => names.iter().for_each(|names| names.draw(pen, states)),
+        None if report.has_key_marks() => {
+            cells.iter().for_each(|cell| marks::draw_countable(pen, cell, grid.cell(cell.a, cell.b)))
+        }
+        None => {}
     }
     if !pen.is_small {
         add_hit_regions(pen, &grid, cells, states);
@@ -123,7 +136,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
             draw_tooltip(pen, report, cell, grid.cell(cell.a, cell.b), &format!("{} → {}", cell.a, cell.b));
         }
     }
-    marks::draw_marked_keys(pen, report, states, area, &|a, b| grid.cell(a, b));
+    marks::draw_marked_keys(pen, report, states, area, names.as_deref(), &|a, b| grid.cell(a, b));
 }
 
 fn pick(cell: &Cell) -> Pick {
@@ -208,16 +221,6 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
     }
 }
 
-fn draw_keys(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
-    for cell in &report.alignment.cells {
-        let rect = grid.cell(cell.a, cell.b);
-        match (!pen.is_small).then(|| Names::new(pen, report, cell, rect)).flatten() {
-            Some(names) => names.draw(pen, states),
-            None => marks::draw_countable(pen, cell, rect),
-        }
-    }
-}
-
 /// A cell's only key, or `bob +2` for a typed key. `None` if it has no such key, or no room for it.
 fn cell_name<'a>(report: &'a Report, cell: &Cell, width: f64, labels: &Labels) -> Option<(&'a KeyRow, String)> {
     let keys = report.keys.rows.iter().filter(|row| row.a == Some(cell.a) && row.b == Some(cell.b));
@@ -227,7 +230,7 @@ fn cell_name<'a>(report: &'a Report, cell: &Cell, width: f64, labels: &Labels) -
     let others =
         if cell.keys > 1 { format!(" +{}", number::count(cell.keys as u32 - 1, labels)) } else { String::new() };
     let room = Font::KEY.columns_in(width).saturating_sub(others.len());
-    Some((row, key_labels::label(report, row.key.as_deref()?, room)? + &others))
+    Some((row, [key_labels::whole(row.key.as_deref()?, room)?, &others].concat()))
 }
 
 /// `3 keys` or `×3`, whichever fits. If the input has only record counts, it is a percentage.

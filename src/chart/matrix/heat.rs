@@ -1,10 +1,7 @@
 //! The Matrix chart for many partitions: a heat map with topic A's partitions as rows and topic B's as columns.
 //!
-//! Partitions are merged twice, although usually neither step changes anything:
-//!
-//! 1. For very large topics, the report merges adjacent partitions into *groups*. It has a [`Cell`] per pair of groups, whose `a` and
-//!    `b` are the first partition of each.
-//! 2. If there are still more groups than pixels, the chart merges adjacent groups into *bins*. The bitmap has a *tile* per pair of bins.
+//! The report merges the partitions of very large topics into *groups*, and has a [`Cell`] per pair of those. If there are still more
+//! groups than pixels, the chart merges them into *bins*. The bitmap has a *tile* per pair of bins.
 //!
 //! A tile's colour gets stronger with its share of the traffic or keys. It is the theme's `on` colour on the outlined diagonal, where the
 //! partitions match, and `off` elsewhere. Lengths are in CSS pixels.
@@ -39,7 +36,8 @@ use crate::{
 const MARGIN_TOP: f64 = 44.0;
 const SMALL_MARGIN_TOP: f64 = 5.0;
 const MARGIN_RIGHT: f64 = 4.0;
-const MARGIN_BOTTOM: f64 = 6.0;
+/// Also the last resort of a selected key's label.
+const MARGIN_BOTTOM: f64 = 22.0;
 const MIN_MARGIN_LEFT: f64 = 28.0;
 /// The width that a partition label needs beyond that of its text.
 const LABEL_PADDING: f64 = 10.0;
@@ -192,7 +190,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     if !states.is_idle() {
         draw_selection(pen, &plot, report, states);
     }
-    marks::draw_marked_keys(pen, report, states, plot.area, &|a, b| plot.tile(a, b));
+    marks::draw_marked_keys(pen, report, states, plot.area, None, &|a, b| plot.tile(a, b));
 }
 
 /// A mark for each of a few keys, over an empty grid with its diagonal.

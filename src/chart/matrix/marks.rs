@@ -1,19 +1,20 @@
 //! Single keys in both layouts of the Matrix chart: a dot for a match, and a diamond for a mismatch. Lengths are in CSS pixels.
 
+use super::names::Names;
 use crate::{
     chart::{
         geometry::{Point, Rect, clamp},
-        marked::{MarkedKey, PILL_HEIGHT, Role},
+        marked::{PILL_HEIGHT, Role},
         number,
         pen::Pen,
-        placement::Space,
+        placement::{Space, keep_inside},
         scene::Font,
         side::Side,
         state::States,
         theme::Rgb,
     },
     copartition::Cell,
-    report::Report,
+    report::{KeyRow, Report},
 };
 
 const MIN_RADIUS: f64 = 2.0;
@@ -21,8 +22,8 @@ const MIN_DRAFT_RADIUS: f64 = 3.5;
 const MAX_RADIUS: f64 = 4.5;
 /// Gives a dot about the area of a diamond.
 const DOT_SCALE: f64 = 0.75;
-/// More marks than this cannot be counted at a glance.
-const MAX_COUNTABLE: u32 = 6;
+/// From one large mark to the next.
+const LARGE_PITCH: f64 = 18.0;
 pub(super) const NAME_HEIGHT: f64 = 13.0;
 /// For the mark before a name.
 pub(super) const NAME_INDENT: f64 = 10.0;
@@ -31,8 +32,6 @@ const HALO: f64 = 1.5;
 const RING_STROKE: f64 = 2.0;
 /// The minimum width and height of the ring around a selected key's cell.
 const MIN_RING_SIZE: f64 = 10.0;
-/// Between a cell and its pill.
-const PILL_GAP: f64 = 2.0;
 
 fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rgb) {
     if is_match {
@@ -57,78 +56,101 @@ fn cell_color(pen: &Pen, cell: &Cell) -> Rgb {
     if cell.a == cell.b { pen.theme.on } else { pen.theme.off }
 }
 
+/// The box of each of a cell's marks, row by row. Large ones leave a label's height between two rows of cells.
+fn boxes(pen: &Pen, cell: &Cell, rect: Rect) -> impl Iterator<Item = Rect> + use<> {
+    // Marks may exceed a tiny cell.
+    let (keys, least) = (cell.keys as u32, if pen.is_small { 2.0 * MIN_RADIUS } else { 2.0 * MAX_RADIUS });
+    let most = if pen.is_small { 2.0 * MAX_RADIUS } else { clamp(rect.height - PILL_HEIGHT, least, LARGE_PITCH) };
+    let [width, height] = [rect.width, rect.height].map(|length| (length - 2.0).max(least));
+    let pitch_with = |rows: u32| (width / f64::from(keys.div_ceil(rows))).min(height / f64::from(rows)).min(most);
+    let rows = (1..=keys).fold(1, |best, rows| if pitch_with(rows) > pitch_with(best) { rows } else { best });
+    let (columns, pitch, (x, y)) = (keys.div_ceil(rows), pitch_with(rows), rect.center());
+    let offset = move |index: u32, count: u32| pitch / 2.0 * (f64::from(2 * index + 1) - f64::from(count));
+    let size = pitch.min((2.0 * MAX_RADIUS).max(pitch - 2.0));
+    (0..keys).map(move |key| {
+        Rect::centered((x + offset(key % columns, columns), y + offset(key / columns, rows)), size, size)
+    })
+}
+
 /// Draws a mark for each key of a cell. A full cell has one mark and its count, or else is filled.
 pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect) {
-    let (keys, color) = (cell.keys as u32, cell_color(pen, cell));
-    // Marks may exceed a tiny cell.
-    let least = if pen.is_small { 2.0 * MIN_RADIUS } else { 2.0 * MAX_RADIUS };
-    let inner = Rect { width: (rect.width - 2.0).max(least), height: (rect.height - 2.0).max(least), ..rect };
-    let radius_with = |rows: u32| {
-        (inner.width / f64::from(keys.div_ceil(rows))).min(inner.height / f64::from(rows)).min(2.0 * MAX_RADIUS) / 2.0
-    };
-    let rows = (1..=keys).fold(1, |best, rows| if radius_with(rows) > radius_with(best) { rows } else { best });
-    let (columns, radius) = (keys.div_ceil(rows), radius_with(rows));
-    let count = number::count(keys, &pen.look.labels);
+    let (color, count) = (cell_color(pen, cell), number::count(cell.keys, &pen.look.labels));
+    let radius = boxes(pen, cell, rect).next().map_or(0.0, |mark| mark.width / 2.0);
     let width = NAME_INDENT + Font::STRONG.text_width(&count);
-    let is_full = radius < MIN_DRAFT_RADIUS || keys > MAX_COUNTABLE;
-    if is_full && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
+    if radius < MIN_DRAFT_RADIUS && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
         let (x, y) = (rect.center_x() - width / 2.0, rect.center_y());
         draw_bullet(pen, cell, (x, y));
-        return pen.text_left((x + NAME_INDENT, y), Font::STRONG, pen.theme.ink, &count);
-    }
-    if radius < MIN_RADIUS {
-        return pen.fill_rect(Rect::centered(rect.center(), inner.width, inner.height), color);
-    }
-    let offset = |index: u32, count: u32| radius * (f64::from(2 * index + 1) - f64::from(count));
-    for key in 0..keys {
-        let center = (rect.center_x() + offset(key % columns, columns), rect.center_y() + offset(key / columns, rows));
-        draw_key(pen, center, radius, cell.a == cell.b, color);
+        pen.text_left((x + NAME_INDENT, y), Font::STRONG, pen.theme.ink, &count);
+    } else if radius < MIN_RADIUS {
+        pen.fill_rect(boxes(pen, cell, rect).reduce(Rect::union).unwrap_or(rect), color);
+    } else {
+        boxes(pen, cell, rect).for_each(|mark| draw_key(pen, mark.center(), radius, cell.a == cell.b, color));
     }
 }
 
-/// Marks the cells of the selected keys and the draft. A key with a partition in only one topic has its whole row or column.
-///
-/// `area` is the matrix, and `cell_rect` gives the part of it for a partition of topic A and one of topic B.
+/// Rings the selected keys and the draft, and names those that the cells' `names` do not. A key with a partition in only one topic
+/// has its whole row or column. `area` is the matrix, and `cell_rect` gives its part for a partition of topic A and one of topic B.
 pub(super) fn draw_marked_keys(
     pen: &mut Pen,
     report: &Report,
     states: &States,
     area: Rect,
+    names: Option<&[Names]>,
     cell_rect: &dyn Fn(u32, u32) -> Rect,
 ) {
-    if let Some((a, b)) = states.explained.and_then(|key| key.a.zip(key.b)).filter(|_| !pen.is_small) {
-        let cell = cell_rect(a, b);
-        let ring = Rect::centered(cell.center(), cell.width.max(MIN_RING_SIZE), cell.height.max(MIN_RING_SIZE));
-        pen.outline(ring, 1.0, pen.theme.ink);
+    let (cells, has_marks) = (&report.alignment.cells, report.has_key_marks() && names.is_none() && !pen.is_small);
+    let place = |key: &KeyRow| {
+        let [first, last] = [[0, 0], [report.settings.a.partitions - 1, report.settings.b.partitions - 1]];
+        let [first, last] = [first, last].map(|[a, b]| cell_rect(key.a.unwrap_or(a), key.b.unwrap_or(b)));
+        let rect = first.union(last);
+        Rect::centered(rect.center(), rect.width.max(MIN_RING_SIZE), rect.height.max(MIN_RING_SIZE))
+    };
+    if let Some(key) = states.explained.filter(|key| key.a.and(key.b).is_some() && !pen.is_small) {
+        pen.outline(place(key), 1.0, pen.theme.ink);
     }
     for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
-        let (a, b) = (marked.key.a, marked.key.b);
-        let rect = match (a, b) {
-            (Some(a), Some(b)) => cell_rect(a, b),
-            (Some(a), None) => Rect { x: area.x, width: area.width, ..cell_rect(a, 0) },
-            (None, Some(b)) => Rect { y: area.y, height: area.height, ..cell_rect(0, b) },
-            (None, None) => area,
-        };
-        let keys_in_cell = report
-            .alignment
-            .cells
-            .iter()
-            .find(|cell| (Some(cell.a), Some(cell.b)) == (a, b))
-            .map_or(0, |cell| cell.keys);
-        let ring = Rect::centered(rect.center(), rect.width.max(MIN_RING_SIZE), rect.height.max(MIN_RING_SIZE));
-        let is_draft_in_cell = marked.role == Role::Draft && a.and(b).is_some();
-        if is_draft_in_cell && (pen.is_small || rect.height < PILL_HEIGHT) {
-            draw_draft(pen, rect, a == b, keys_in_cell > 0);
+        let (key, rect) = (marked.key, place(marked.key));
+        let cell = cells.iter().find(|cell| (Some(cell.a), Some(cell.b)) == (key.a, key.b));
+        let rank =
+            report.keys.rows.iter().filter(|row| (row.a, row.b) == (key.a, key.b)).position(|row| row.id == key.id);
+        let mark = cell
+            .zip(rank)
+            .filter(|_| has_marks)
+            .and_then(|(cell, rank)| boxes(pen, cell, cell_rect(cell.a, cell.b)).nth(rank));
+        let ring = mark
+            .filter(|mark| mark.width >= 2.0 * MIN_DRAFT_RADIUS)
+            .map_or(rect, |mark| mark.outset(1.0 + RING_STROKE));
+        if marked.role == Role::Draft && key.a.and(key.b).is_some() && (pen.is_small || rect.height < PILL_HEIGHT) {
+            draw_draft(pen, rect, key.a == key.b, cell.is_some());
         } else {
             pen.outline(ring, RING_STROKE, pen.theme.ink);
         }
-        if !pen.is_small && (marked.role == Role::Draft || !report.has_key_marks()) {
-            let mut space = Space::new(Rect { x: 0.0, width: pen.look.width, ..area });
-            for cell in report.alignment.cells.iter().take(if report.mapping.has_few_keys { usize::MAX } else { 0 }) {
-                space.reserve(cell_rect(cell.a, cell.b));
-            }
-            draw_pill(pen, marked, ring, keys_in_cell > u64::from(marked.role != Role::Draft), &mut space);
+        if pen.is_small || names.into_iter().flatten().flat_map(|cell| &cell.keys).any(|(id, _)| *id == key.id) {
+            continue;
         }
+        // The label takes the nearest place that has no mark, text or partition number.
+        let (pill, (x, y), right) = (marked.pill(Side::A, pen.look.width), ring.center(), pen.look.width - 1.0);
+        let mut space = Space::new(Rect::new(0.0, area.y, pen.look.width, pen.look.height - area.y));
+        space.reserve(Rect { x: 0.0, width: area.x, ..area });
+        space.reserve(if cell.is_some() || rect.height < PILL_HEIGHT { ring } else { Rect::default() });
+        for cell in cells.iter().take_while(|_| report.has_key_marks()) {
+            let rect = cell_rect(cell.a, cell.b);
+            let marks = boxes(pen, cell, rect).reduce(Rect::union).filter(|_| has_marks);
+            space.reserve(
+                marks.map_or(rect, |marks| {
+                    marks.union(Rect::centered(rect.center(), 0.0, NAME_HEIGHT.min(rect.height)))
+                }),
+            );
+        }
+        let center = keep_inside(x, pill.width(), if pill.width() < right - area.x { area.x } else { 1.0 }..=right);
+        let ys = (0..pen.look.height as u32)
+            .map(f64::from)
+            .flat_map(|distance| [y.round() - distance, y.round() + distance]);
+        let label = space.claim(ys.map(|y| Rect::centered((center, y), pill.width(), PILL_HEIGHT)));
+        let label_y = label.map_or(ring.y - PILL_HEIGHT / 2.0, Rect::center_y);
+        let (top, bottom) = if label_y < y { (label_y, ring.y) } else { (ring.bottom(), label_y) };
+        pen.rect(x.round() - 0.5, top, 1.0, (bottom - top).max(0.0), pen.theme.ink);
+        pill.draw(pen, (center, label_y));
     }
 }
 
@@ -139,21 +161,4 @@ fn draw_draft(pen: &mut Pen, cell: Rect, is_match: bool, has_other_keys: bool) {
     let center = if has_other_keys { (x.max(cell.right() - radius), y.min(cell.y + radius)) } else { (x, y) };
     draw_key(pen, center, radius + HALO, is_match, pen.theme.surface);
     draw_key(pen, center, radius, is_match, pen.theme.ink);
-}
-
-/// A pill is inside its cell if it hides nothing there. Otherwise it is next to it: in free `space`, or else towards the chart's middle.
-fn draw_pill(pen: &mut Pen, marked: MarkedKey, cell: Rect, has_other_keys: bool, space: &mut Space) {
-    let pill = marked.pill(Side::A, pen.look.width);
-    let (x, y) = cell.center();
-    if !has_other_keys && cell.height >= PILL_HEIGHT && cell.width >= pill.width() {
-        return pill.draw(pen, (x, y));
-    }
-    if cell.height >= 3.0 * PILL_HEIGHT && !marked.report.has_key_marks() {
-        return pill.draw(pen, (x, y - PILL_HEIGHT));
-    }
-    let dx = f64::midpoint(cell.width, pill.width()) + PILL_GAP;
-    let dy = (f64::midpoint(cell.height, PILL_HEIGHT) + PILL_GAP).copysign(pen.look.height / 2.0 - cell.y);
-    let centers = [(x, y + dy), (x + dx, y), (x - dx, y), (x, y - dy)];
-    let free = space.claim(centers.map(|center| Rect::centered(center, pill.width(), PILL_HEIGHT)));
-    pill.draw(pen, free.map_or(centers[0], Rect::center));
 }

@@ -1,4 +1,4 @@
-//! The names in a cell of the Matrix chart: as many as fit, heaviest first, and the number of the others. Lengths are in CSS pixels.
+//! The whole names in a cell of the Matrix chart: the pinned and the heaviest first, and the number of the others. Lengths are in CSS pixels.
 
 use alloc::{string::String, vec::Vec};
 
@@ -6,7 +6,8 @@ use super::marks::{NAME_HEIGHT, NAME_INDENT, draw_bullet};
 use crate::{
     chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, state::States},
     copartition::Cell,
-    report::{KeyRow, Report},
+    order::OrderBy,
+    report::{KeyRow, Pick, Report},
     text::labels::fill,
 };
 
@@ -15,10 +16,10 @@ const MAX_PADDING: f64 = 4.5;
 const GAP: f64 = 4.0;
 
 pub(super) struct Names<'a> {
-    cell: &'a Cell,
+    cell: Cell,
     rect: Rect,
     /// Each key's id and label. They fill one column of `lines` after the other.
-    keys: Vec<(u32, String)>,
+    pub keys: Vec<(u32, &'a str)>,
     /// Such as `+2`; empty if all keys are named.
     rest: String,
     lines: usize,
@@ -26,11 +27,12 @@ pub(super) struct Names<'a> {
 }
 
 impl<'a> Names<'a> {
-    /// `None` if not even the heaviest key is legible.
-    pub fn new(pen: &Pen, report: &Report, cell: &'a Cell, rect: Rect) -> Option<Self> {
+    /// `None` if not even the heaviest key fits.
+    pub fn new(pen: &Pen, report: &'a Report, cell: &Cell, rect: Rect) -> Option<Self> {
         let is_in_cell = |row: &&KeyRow| (row.a, row.b) == (Some(cell.a), Some(cell.b));
-        let keys: Vec<_> =
+        let mut keys: Vec<_> =
             report.keys.rows.iter().filter(is_in_cell).filter_map(|row| Some((row.id, row.key.as_deref()?))).collect();
+        keys.order_by_key(|(id, _)| pen.look.pin != Some(Pick::Key { id: *id }));
         let (labels, max_lines) = (&pen.look.labels, (rect.height / NAME_HEIGHT) as usize);
         let with_first = |named: usize| {
             let unnamed = cell.keys.saturating_sub(named as u64);
@@ -38,13 +40,13 @@ impl<'a> Names<'a> {
             let lines = max_lines.min(named + usize::from(unnamed > 0));
             let column_width = rect.width / named.div_ceil(lines) as f64;
             let shares_line = unnamed > 0 && named.is_multiple_of(lines);
-            let label = |(index, &(id, key)): (usize, &(u32, &str))| {
+            let label = |(index, &(id, key)): (usize, &(u32, &'a str))| {
                 let taken = if shares_line && index + 1 == named { GAP + Font::LABEL.text_width(&more) } else { 0.0 };
                 let room = Font::KEY.columns_in((column_width - NAME_INDENT - taken).max(0.0));
-                Some((id, key_labels::label(report, key, room)?))
+                Some((id, key_labels::whole(key, room)?))
             };
             let keys = keys[..named].iter().enumerate().map(label).collect::<Option<_>>()?;
-            Some(Self { cell, rect, keys, rest: more, lines, column_width })
+            Some(Self { cell: *cell, rect, keys, rest: more, lines, column_width })
         };
         (max_lines > 0).then(|| (1..=keys.len()).rev().find_map(with_first))?
     }
@@ -64,7 +66,7 @@ impl<'a> Names<'a> {
         for (index, (id, text)) in self.keys.iter().enumerate() {
             let is_bold = states.is_typed(*id) || states.is_explained(*id) || states.key(*id).is_highlighted();
             let ((x, y), font) = (place(index), if is_bold { Font::STRONG_KEY } else { Font::KEY });
-            draw_bullet(pen, self.cell, (x, y));
+            draw_bullet(pen, &self.cell, (x, y));
             pen.text_left((x + NAME_INDENT, y), font, pen.theme.ink, text);
         }
         if !self.rest.is_empty() {

@@ -15,10 +15,10 @@ pub(crate) enum SwitchPosition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct TagSwitch {
+pub struct TagSwitch {
     /// The link field that it sets.
     pub field: &'static str,
-    pub position: SwitchPosition,
+    pub(crate) position: SwitchPosition,
     /// The value that a press gives that field; `None` if no value changes anything.
     pub next: Option<&'static str>,
 }

@@ -123,9 +123,9 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
         // The range of the busiest consumer's share for 80% of random key sets.
         entries.push(messages.legend_entry(Swatch::OtherKeysBand, "plan.legend.band"));
     }
-    // A capacity above 100% of the traffic has no line in the chart.
-    if messages.plan.capacity_share.is_some_and(|share| share <= 1.0) {
+    if messages.plan.capacity_share.is_some() {
         entries.push(messages.legend_entry(Swatch::DashedLine, "plan.legend.capacity"));
+        entries.push(messages.legend_entry(Swatch::TargetLine, "plan.legend.target"));
     }
     entries
 }

@@ -17,7 +17,7 @@ const KEY_CHARACTER: f64 = 7.3;
 const TOPIC_CHARACTER: f64 = 8.5;
 
 /// Names of 4 to 40 characters, which may share a beginning or an end.
-fn names(count: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Vec<String>> {
+pub(super) fn names(count: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Vec<String>> {
     let forms = [
         "*",
         "shop_*",
@@ -37,14 +37,14 @@ fn names(count: std::ops::RangeInclusive<usize>) -> impl Strategy<Value = Vec<St
 }
 
 /// The same, and up to five short names among them.
-fn mixed_names() -> impl Strategy<Value = Vec<String>> {
+pub(super) fn mixed_names() -> impl Strategy<Value = Vec<String>> {
     (names(2..=35), vec("[A-Z]{3,5}", 1..=5)).prop_flat_map(|(long, short)| {
         Just(long.into_iter().chain(short).collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>()).prop_shuffle()
     })
 }
 
 /// The names of keys in a chart, without a count such as ` +2`.
-fn key_labels(chart: Chart, report: &Report, look: &Look) -> Vec<String> {
+pub(super) fn key_labels(chart: Chart, report: &Report, look: &Look) -> Vec<String> {
     let label = |mark| match mark {
         Drawn::Text { text, is_key: true, .. } => text.split(' ').next().map(String::from),
         _ => None,
@@ -69,6 +69,8 @@ fn assert_bars_name_their_heaviest_keys(report: &Report, look: &Look) {
         let key_of = |text: &str| keys.iter().find(|row| could_be(text, row.key.as_deref().unwrap_or_default()));
         let mut named: Vec<_> =
             in_row.clone().filter_map(|(text, area)| Some((area[0], key_of(text.split(' ').next()?)?))).collect();
+        // The bounds of one of the busiest partitions span its column, and so other rows.
+        let line = in_row.clone().find(|(text, _)| key_of(text).is_some()).map(|(_, area)| area[1]);
         named.sort_by(|one, other| one.0.total_cmp(&other.0));
         let heaviest = keys.iter().map(|row| row.weight).fold(0.0, f64::max);
         assert!(named.first().is_none_or(|(_, row)| row.weight >= heaviest), "partition {partition}: {drawn:?}");
@@ -78,7 +80,7 @@ fn assert_bars_name_their_heaviest_keys(report: &Report, look: &Look) {
             let is_on_own = segment(row).is_some_and(|segment| segment.contains(x));
             assert!(is_on_own || *x >= bar_end, "{:?} is on another key's segment: {drawn:?}", row.key);
         }
-        for (text, area) in in_row.filter(|(text, _)| text.starts_with('+')) {
+        for (text, area) in in_row.filter(|(text, area)| text.starts_with('+') && Some(area[1]) == line) {
             assert!(named.iter().all(|(x, _)| *x < area[0]), "{text} precedes a name: {drawn:?}");
         }
     }
@@ -93,22 +95,6 @@ fn assert_lines_have_two_fifths(report: &Report, look: &Look) {
 }
 
 #[test]
-fn a_hot_bar_on_a_phone_names_its_heaviest_key() {
-    let rows = "merchant-tokopedia-jakarta-selatan-prod,9000;merchant-halodoc-jakarta-selatan-prod,1000;eko";
-    let report = reported(&format!("v1:origin=own&join=keyed&panel=load&rows={rows}"), None);
-    let labels = key_labels(Chart::Load, &report, &Told("height=300").look(Chart::Load, 358.0));
-    assert_eq!(labels.iter().filter(|label| *label == "…tokopedia…").count(), 2, "{labels:?}");
-}
-
-#[test]
-fn a_hot_key_is_named_by_one_word_in_a_short_segment() {
-    let rows: Vec<_> = (1..=5000).map(|n| format!("tenant-{n:04},{:.0}", 1e5 / f64::from(n).powf(0.8))).collect();
-    let report = reported("v1:origin=own&a=48&b=64&panel=load", Some(&rows.join("\n")));
-    let labels = key_labels(Chart::Load, &report, &Told("height=240").look(Chart::Load, 358.0));
-    assert_eq!(labels.iter().filter(|label| *label == "…0001").count(), 2, "{labels:?}");
-}
-
-#[test]
 fn a_full_cell_names_its_heaviest_keys_and_counts_the_others() {
     let rows: Vec<_> = (1..=30).map(|weight| format!("shop-{weight},{weight}")).collect();
     let report = reported("v1:a=1&b=1", Some(&rows.join("\n")));
@@ -117,35 +103,16 @@ fn a_full_cell_names_its_heaviest_keys_and_counts_the_others() {
     assert_eq!(in_cell, ["shop-30", "shop-29", "shop-28", "shop-27", "+26"]);
 }
 
-/// The keys whose own mark has room for their whole name.
-fn keys_with_room<'a>(chart: Chart, report: &'a Report, look: &Look) -> Vec<&'a str> {
-    let (hits, rows) = (record(chart, report, look).1, &report.keys.rows);
+/// The keys whose own lane in Mapping has room for their whole name.
+fn keys_with_room<'a>(report: &'a Report, look: &Look) -> Vec<&'a str> {
+    let (hits, rows) = (record(Chart::Mapping, report, look).1, &report.keys.rows);
     let with_room = rows.iter().filter_map(|row| {
         let key = row.key.as_deref()?;
         let length = KEY_CHARACTER * key.len() as f64 + 6.0;
-        let has_room = match chart {
-            Chart::Matrix => {
-                let has_cells = report.settings.a.partitions.max(report.settings.b.partitions) <= 24;
-                let fits = |row: &KeyRow| {
-                    let [.., width, height] = hits.bounds(&Pick::Pair { a: row.a?, b: row.b? })?;
-                    let keys = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b)).count();
-                    Some(width >= KEY_CHARACTER * row.key.as_ref()?.len() as f64 + 10.0 && height >= 13.0 * keys as f64)
-                };
-                let mut in_cell = rows.iter().filter(|other| (other.a, other.b) == (row.a, row.b));
-                has_cells && in_cell.all(|row| fits(row) == Some(true))
-            }
-            Chart::LoadA => {
-                let [.., width, _] = hits.bounds(&Pick::Key { id: row.id })?;
-                width >= length
-            }
-            _ => {
-                let [.., height] =
-                    hits.bounds(&Pick::Partition { topic: TopicId::A, partition: row.a?, last: row.a? })?;
-                let is_alone = rows.iter().filter(|other| other.a == row.a).count() == 1;
-                is_alone && height >= if rows.len() <= 20 { 15.0 } else { 26.0 } && length <= look.width / 3.0 - 45.0
-            }
-        };
-        has_room.then_some(key)
+        let [.., height] = hits.bounds(&Pick::Partition { topic: TopicId::A, partition: row.a?, last: row.a? })?;
+        let is_alone = rows.iter().filter(|other| other.a == row.a).count() == 1;
+        let is_high = height >= if rows.len() <= 20 { 15.0 } else { 26.0 };
+        (is_alone && is_high && length <= look.width / 3.0 - 45.0).then_some(key)
     });
     with_room.collect()
 }
@@ -188,12 +155,12 @@ proptest! {
             for label in &labels {
                 assert_is_legible(label, &keys);
             }
-            for key in keys_with_room(chart, &report, &look).into_iter().filter(|_| chart != Chart::Load) {
+            for key in keys_with_room(&report, &look).into_iter().filter(|_| chart == Chart::Mapping) {
                 prop_assert!(labels.iter().any(|label| label == key), "{key} in {chart:?}: {labels:?}");
             }
             let is_hot = heaviest > 1 && keys.len() > 1 && a.min(b) > 2 && report.load.a.verdict.is_some_and(|skew| skew == "hot-key");
             let is_named = labels.iter().any(|label| could_be(label, &keys[0]));
-            prop_assert!(is_named || !is_hot || chart == Chart::Matrix || (chart == Chart::Load && width < 700), "the hot key in {chart:?}: {labels:?}");
+            prop_assert!(is_named || !is_hot || chart == Chart::Matrix, "the hot key in {chart:?}: {labels:?}");
         }
         assert_bars_name_their_heaviest_keys(&report, &look);
         assert_lines_have_two_fifths(&report, &look);

@@ -102,9 +102,7 @@ fn assert_labels_differ(chart: Chart, report: &Report, look: &Look, case: &str) 
         picks_by_label.entry(text).or_default().push(pick);
     }
     for (label, picks) in picks_by_label {
-        // A name with a count covers the keys that it counts.
-        let are_two_keys = !label.contains(" +")
-            && matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
+        let are_two_keys = matches!(picks[..], [Some(Pick::Key { id }), Some(Pick::Key { id: other })] if id != other);
         assert!(picks.len() <= 2 && !are_two_keys, "{chart:?}, {case}: {label} labels {picks:?}");
         let keys = report.keys.rows.iter().filter_map(|row| row.key.as_deref());
         let readings = keys.filter(|key| could_be(name_in(label), key)).count();
@@ -126,6 +124,11 @@ fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, 
         drawn.iter().filter_map(|mark| if let Drawn::Ends(ends) = mark { Some(*ends) } else { None }).collect();
     for mark in &drawn {
         let Drawn::Text { area: area @ [left, top, right, bottom], text, is_key: true, .. } = mark else { continue };
+        // Below the Load chart, a name follows its key's badge.
+        let is_its_badge = |other: &Drawn| matches!(other, Drawn::Text { text, area, .. } if text.starts_with('#') && area[2] < *left && *left < 30.0 && (area[3] - bottom).abs() < 1.0);
+        if drawn.iter().any(is_its_badge) {
+            continue;
+        }
         // A hot key can be named without being listed.
         let Some(row) =
             report.keys.rows.iter().find(|row| row.key.as_deref().is_some_and(|key| could_be(name_in(text), key)))
@@ -306,7 +309,7 @@ fn a_hundred_thousand_keys_are_legible_and_their_bars_show_the_traffic() {
 }
 
 #[test]
-fn among_many_partitions_the_hottest_key_is_named_in_its_row() {
+fn among_many_partitions_the_hottest_key_is_named() {
     let mut text = String::new();
     for rank in 1..=2_000 {
         writeln!(text, "tenant-{rank:04},{}", 1 + 100_000 / (rank + 2)).unwrap();
@@ -320,9 +323,8 @@ fn among_many_partitions_the_hottest_key_is_named_in_its_row() {
             check(Chart::Load, &report, &look).unwrap();
             assert_labels_are_at_their_marks(Chart::Load, &report, &look, fields);
             let texts = super::texts(Chart::Load, &report, &look);
-            let is_named = texts.iter().any(|(text, _)| could_be(name_in(text), "tenant-0001"));
-            // On a phone, its segment in one of two topics has room for only a few characters.
-            assert!(is_named || (width < 400.0 && report.settings.topics > 1), "{fields}, {width} px");
+            let is_named = texts.iter().any(|(text, _)| name_in(text) == "tenant-0001");
+            assert!(is_named, "{fields}, {width} px");
         }
     }
 }

@@ -151,6 +151,7 @@ fn traffic_values(voice: &Voice, plan: &PlanReport) -> Placeholders {
         heaviest = voice.percent(plan.heaviest_share),
         // The lower bound on the busiest consumer's share.
         floor = voice.percent(plan.floor),
+        chartFloor = voice.percent(plan.floor / plan.chart_unit()),
         // The share that the producer spreads evenly, such as null keys.
         spread = voice.percent(plan.spread_share),
     ])
