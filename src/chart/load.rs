@@ -70,7 +70,7 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     if topics.iter().any(|topic| rows.would_cut(pen, topic)) {
         let for_rows = top + rows::HEADER_HEIGHT + MIN_ROW_HEIGHT * most_rows as f64;
         let for_chart = if for_rows <= pen.look.height { for_rows } else { MIN_HEIGHT_FOR_BUSIEST };
-        topics.iter_mut().for_each(Topic::lighten_all_but_hot_keys);
+        Topic::lighten_all_but_hot_keys(&mut topics);
         footnotes = Footnotes::new(&topics, pen.look.height - for_chart);
         rows.use_badges(pen, &topics, &footnotes);
     }

@@ -228,8 +228,11 @@ impl<'a> Topic<'a> {
     }
 
     /// Beside a hot key, a badge on another dark segment would seem to mark a second one.
-    pub fn lighten_all_but_hot_keys(&mut self) {
-        for row in self.rows.iter_mut().filter(|row| row.rest_tone == Tone::Hot && self.headline.is_some()) {
+    pub fn lighten_all_but_hot_keys(topics: &mut [Self]) {
+        let has_hot_key = topics.iter().any(|topic| topic.headline.is_some());
+        for row in
+            topics.iter_mut().flat_map(|one| &mut one.rows).filter(|row| has_hot_key && row.rest_tone == Tone::Hot)
+        {
             row.rest_tone = Tone::BesideHotKey;
             row.segments.iter_mut().for_each(|segment| segment.tone = Tone::BesideHotKey);
         }

@@ -94,11 +94,6 @@ impl Grid {
     fn has_room_for_text(&self) -> bool {
         self.row_pitch >= MIN_ROW_PITCH_FOR_TEXT
     }
-
-    /// The number of rows from one row label to the next.
-    fn row_label_step(&self) -> u32 {
-        number::label_step(self.row_pitch, MIN_ROW_LABEL_PITCH)
-    }
 }
 
 pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
@@ -252,7 +247,7 @@ fn draw_partition_numbers(pen: &mut Pen, grid: &Grid) {
         let position = (grid.cell(0, column).center_x(), COLUMN_LABEL_Y);
         pen.text_centered(position, Font::STRONG, color(column), &column.to_string());
     }
-    for row in (0..grid.rows).step_by(grid.row_label_step() as usize) {
+    for row in (0..grid.rows).step_by(number::label_step(grid.row_pitch, MIN_ROW_LABEL_PITCH) as usize) {
         let position = (grid.left - ROW_LABEL_GAP, grid.cell(row, 0).center_y());
         pen.text_right(position, Font::STRONG, color(row), &row.to_string());
     }

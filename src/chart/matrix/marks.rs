@@ -56,11 +56,11 @@ fn cell_color(pen: &Pen, cell: &Cell) -> Rgb {
     if cell.a == cell.b { pen.theme.on } else { pen.theme.off }
 }
 
-/// The box of each of a cell's marks, row by row. Large ones leave a label's height between two rows of cells.
+/// The box of each of a cell's marks, row by row. In high cells, they leave a label's height between two rows.
 fn boxes(pen: &Pen, cell: &Cell, rect: Rect) -> impl Iterator<Item = Rect> + use<> {
     // Marks may exceed a tiny cell.
     let (keys, least) = (cell.keys as u32, if pen.is_small { 2.0 * MIN_RADIUS } else { 2.0 * MAX_RADIUS });
-    let most = if pen.is_small { 2.0 * MAX_RADIUS } else { clamp(rect.height - PILL_HEIGHT, least, LARGE_PITCH) };
+    let most = if pen.is_small { 2.0 * MAX_RADIUS } else { clamp(rect.height - PILL_HEIGHT, NAME_HEIGHT, LARGE_PITCH) };
     let [width, height] = [rect.width, rect.height].map(|length| (length - 2.0).max(least));
     let pitch_with = |rows: u32| (width / f64::from(keys.div_ceil(rows))).min(height / f64::from(rows)).min(most);
     let rows = (1..=keys).fold(1, |best, rows| if pitch_with(rows) > pitch_with(best) { rows } else { best });
