@@ -84,7 +84,8 @@ test('a file has no small chart of Redis', async ({ page }) => {
   const file = { name: 'ids.txt', mimeType: 'text/plain', buffer: Buffer.from('alice\nbob\n') };
   await page.locator('.entry input[type="file"]').setInputFiles(file);
   await expect(listed(page)).toHaveText(['alice', 'bob']);
-  await expect(page.getByRole('switch')).toBeHidden();
+  await expect(page.locator('[data-of="redis"]')).toBeHidden();
+  await expect(page.getByRole('switch')).toHaveAttribute('data-act', 'list-tags');
 });
 
 test('the prefixes fit a phone and pass axe', { tag: '@full' }, async ({ page }) => {
