@@ -116,12 +116,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
     draw_empty_grid(pen, &grid, report);
     draw_ghosts(pen, &grid, cells);
     draw_cells(pen, &grid, report, states);
-    match &names {
-        Some(names) => names.iter().for_each(|names| names.draw(pen, states)),
-        None if report.has_key_marks() => {
-            cells.iter().for_each(|cell| marks::draw_countable(pen, cell, grid.cell(cell.a, cell.b)))
-        }
-        None => {}
+    for names in names.iter().flatten() {
+        names.draw(pen, states);
+    }
+    for cell in cells.iter().filter(|_| report.has_key_marks() && names.is_none()) {
+        marks::draw_countable(pen, cell, grid.cell(cell.a, cell.b));
     }
     if !pen.is_small {
         add_hit_regions(pen, &grid, cells, states);

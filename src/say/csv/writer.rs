@@ -68,9 +68,9 @@ impl Writer {
 
 /// Whether a field certainly needs no escape: it starts with a letter or digit, and has only visible ASCII from the hyphen on.
 fn is_plain(field: &[u8]) -> bool {
-    // Without a branch for each byte, this is vectorized.
-    let is_visible = field.iter().fold(true, |all, byte| all & (b'-'..=b'~').contains(byte) & (*byte != b';'));
-    is_visible && field.first().is_some_and(u8::is_ascii_alphanumeric)
+    // Counting is vectorized, which `all` is not.
+    let others = field.iter().filter(|byte| !matches!(byte, b'-'..=b':' | b'<'..=b'~')).count();
+    others == 0 && field.first().is_some_and(u8::is_ascii_alphanumeric)
 }
 
 /// Besides what RFC 4180 requires, this quotes what a parser could alter: invalid UTF-8, the empty string, outer white space and a

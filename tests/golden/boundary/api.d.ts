@@ -131,6 +131,7 @@ export class View {
     keyRow(id: number): KeyRow | undefined;
     keys(query: KeyQuery): KeyWindow;
     lastChange(language: Language): string | undefined;
+    listSwitch(): TagSwitch | undefined;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
     means(pick: string): Uint32Array;
