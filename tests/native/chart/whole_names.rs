@@ -84,7 +84,10 @@ proptest! {
 }
 
 fn accounts(weight: fn(u32) -> u32) -> String {
-    (1..=25).map(|rank| format!("acct-prod-eu-west-1-northwind-logistics-{rank:02},{}\n", weight(rank))).collect()
+    (1..=25)
+        .map(|rank| format!("acct-prod-eu-west-1-northwind-logistics-{rank:02},{}\n", weight(rank)))
+        .collect::<Vec<_>>()
+        .concat()
 }
 
 #[test]
