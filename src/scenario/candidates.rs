@@ -48,7 +48,6 @@ impl ColumnNotes {
     }
 
     /// `None` if there is nothing to note.
-    #[cfg(any(feature = "data", all(feature = "wasm", target_arch = "wasm32")))]
     pub fn to_byte(self) -> Option<u8> {
         let byte = u8::from(self.is_guess)
             | u8::from(self.is_not_id) << 1
