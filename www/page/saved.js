@@ -15,5 +15,8 @@ export async function savedKeys() {
   }
   if (parts.length === 0) return null;
   const table = new Response(new Blob(parts).stream().pipeThrough(new DecompressionStream('gzip')));
-  return { rows: new Uint8Array(await table.arrayBuffer()), texts: [] };
+  const rows = new Uint8Array(await table.arrayBuffer());
+  // Joining the parts and handing them to the engine each take a while.
+  await nextTask();
+  return { rows, texts: [] };
 }
