@@ -8,13 +8,17 @@ const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 export async function savedKeys() {
   if (document.readyState === 'loading')
     await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
-  const parts = [];
-  for (const block of document.querySelectorAll('template[data-keys]')) {
-    parts.push(fromBase64(/** @type {HTMLTemplateElement} */ (block).content.textContent ?? ''));
-    await nextTask();
-  }
-  if (parts.length === 0) return null;
-  const table = new Response(new Blob(parts).stream().pipeThrough(new DecompressionStream('gzip')));
+  const blocks = [...document.querySelectorAll('template[data-keys]')];
+  if (blocks.length === 0) return null;
+  const packed = new ReadableStream({
+    async pull(stream) {
+      await nextTask();
+      const block = /** @type {HTMLTemplateElement | undefined} */ (blocks.shift());
+      if (block) stream.enqueue(fromBase64(block.content.textContent ?? ''));
+      else stream.close();
+    },
+  });
+  const table = new Response(packed.pipeThrough(new DecompressionStream('gzip')));
   const rows = new Uint8Array(await table.arrayBuffer());
   // Joining the parts and handing them to the engine each take a while.
   await nextTask();
