@@ -180,6 +180,7 @@ These are the ten worst of its ${wide.rows.length} rows, as multiples of the CLI
 ${table(WIDE_HEAD, wide.rows.slice(0, 10).map(wideCells))}
 
 The CLI is timed from start to exit, and the page by its main thread's processor time. Growth compares the plain keys with 100,000 of them, so 10 is linear. Tasks under 50 ms are omitted.
+Plan and Lag evaluate every count up to the topic's own, so 10,000 partitions take thousands of passes over the keys.
 
 ## Inspect
 
