@@ -2,6 +2,7 @@
 //!
 //! A *unit* is what Redis Cluster needs in one slot: one command, one client's `WATCH` to `EXEC`, or one script call with the commands
 //! that the script runs. Only keys and command names are kept, never values or addresses.
+//! A unit that is recorded several times counts once.
 //!
 //! ```
 //! use copartition::redis::recording::Recorder;
