@@ -373,9 +373,25 @@ impl RedisReport {
         self.table.row_of_new(&Owners(scenario.redis.cluster().owners()), id, key, in_group)
     }
 
+    /// Whether the keys look like the output of `redis-cli --scan`, which reads only one node.
+    #[cfg(feature = "say")]
+    pub(crate) fn seems_scanned_from_one_node(&self) -> bool {
+        /// Keys in this many slots are not all on one of several masters by chance.
+        const MIN_SLOTS: u32 = 20;
+        let masters_used = self.masters.iter().filter(|master| master.keys > 0).count();
+        self.slots_used >= MIN_SLOTS && self.masters.len() > 1 && masters_used == 1
+    }
+
     /// The keys that are read as ids, if there are any.
     pub(crate) fn ids(&self) -> Option<&IdReport> {
         self.tagging.as_ref()?.ids.as_ref()
+    }
+
+    /// Whether a master's share of the traffic can differ from its share of the keys. An id's keys divide its weight, and so are
+    /// lighter than the Redis keys beside them.
+    #[cfg(feature = "chart")]
+    pub(crate) fn has_unequal_keys(&self) -> bool {
+        self.is_weighted || self.ids().is_some_and(|ids| ids.count < self.input_keys)
     }
 
     /// The number of literal keys, of which an id has several.

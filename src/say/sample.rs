@@ -53,9 +53,6 @@ const fn weighted_by(weighting: Weighting) -> Option<&'static str> {
     }
 }
 
-/// A key with at least this share of a one-partition sample is named.
-const DOMINANT_SHARE: f64 = 0.5;
-
 /// A sentence for each sample that is weighted, is partial or gives only a lower bound of the partition count.
 ///
 /// It is empty for a diagnosis of cluster output, which has its own caveats.
@@ -80,7 +77,7 @@ pub(super) fn caveats(voice: &Voice) -> Text {
         } else if has_partition_count && coverage.is_partial(topic.settings.partitions) && !headline_says_partial {
             // "The sample of {topic} is partial: it covers {n} of {m} partitions."
             add("sample.partial");
-            if coverage.top_share >= DOMINANT_SHARE && coverage.partitions == 1 {
+            if coverage.is_one_partition_with_dominant_key() {
                 // "{key} has {share} of the records from partition {partition}."
                 add("sample.top");
             }

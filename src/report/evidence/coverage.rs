@@ -156,4 +156,10 @@ impl Coverage {
     pub(crate) fn is_partial(&self, partitions: u32) -> bool {
         self.partitions < partitions && u64::from(self.records) >= MIN_RECORDS
     }
+
+    /// Whether the sample is from one partition, and one key has at least half of its records.
+    #[cfg(feature = "say")]
+    pub(crate) fn is_one_partition_with_dominant_key(&self) -> bool {
+        self.partitions == 1 && self.top_share >= 0.5
+    }
 }

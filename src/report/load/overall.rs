@@ -7,7 +7,7 @@ use core::ops::Deref;
 
 use serde::Serialize;
 
-use super::{TopicLoad, bars, choices::Skew, traffic::Traffic, verdict};
+use super::{HOT, TopicLoad, bars, choices::Skew, traffic::Traffic, verdict};
 use crate::{
     report::{kind, weight},
     scenario::Weight,
@@ -59,8 +59,8 @@ impl OverallSummary {
 pub(crate) struct SeenNullKeys {
     /// The number of partitions that have any.
     pub partitions: u32,
-    /// The partition with the most, and its share of them.
-    pub fullest: (u32, f64),
+    /// The partition with the most, and its share of them, if that is at least [`HOT`] times its fair share.
+    pub cluster: Option<(u32, f64)>,
 }
 
 /// The part of a topic's traffic that has a fixed partition, 0 to 1.
@@ -147,7 +147,7 @@ pub(super) fn add_spread(keyed: &TopicLoad, traffic: &Traffic) -> Option<TopicLo
         verdict: Some(verdict),
         seen_null_keys: seen.map(|shares| SeenNullKeys {
             partitions: shares.iter().filter(|share| **share > 0.0).count() as u32,
-            fullest: largest(&shares),
+            cluster: Some(largest(&shares)).filter(|(_, share)| *share >= HOT * keyed.fair_share),
         }),
         bar_peaks: bars::peaks(&keyed.bars, |partition| shares[partition]),
         ..keyed.clone()

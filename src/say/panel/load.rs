@@ -13,7 +13,7 @@ use crate::{
     report::{
         Overall, Reason, Report,
         kind::SkewKind,
-        load::{HOT, hot::Tone},
+        load::{advice::SkewAdvice, hot::Tone},
     },
     say::{
         LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice,
@@ -71,37 +71,18 @@ fn fixes(voice: &Voice) -> Vec<SaidFix> {
 
 /// Why one partition may have so many of a sample's null keys; `None` if none does.
 pub(in crate::say) fn clustered_null_keys(voice: &Voice, topic: TopicId) -> Option<Text> {
-    let load = voice.report.load.topic(topic);
-    let (partition, share) = load.seen_null_keys?.fullest;
+    let (partition, share) = voice.report.load.topic(topic).seen_null_keys?.cluster?;
     let values = values![partition = partition.to_string(), share = voice.percent(share)];
-    (share >= HOT * load.fair_share).then(|| voice.message_with("reserved.keyless.seen", &values))
+    Some(voice.message_with("reserved.keyless.seen", &values))
 }
 
 /// What to do about skew if there is no fix to offer.
 fn advice(voice: &Voice) -> Option<String> {
-    let Report { answer, keys, load, .. } = voice.report;
-    // The headline has the advice on an empty key.
-    if !answer.is_problem() || voice.report.topic_with_hot_empty_key().is_some() {
-        return None;
-    }
-    let hotter = load.topic(load.hotter_topic()?);
-    if keys.has_only_record_counts {
-        return Some(voice.plain_message("fix.needsKeys")); // "Paste the keys with their record counts …"
-    }
-    // `choices` has the skew that other key columns and salts would give. For a large input, a quick first report leaves it empty. There
-    // is no advice until the full report, which may still find a fix.
-    let has_tried_other_keys = !load.choices.is_empty();
-    if !has_tried_other_keys || load.withholds_salt {
-        return None;
-    }
-    // There is a hotter topic only if some record has a fixed partition, so `busiest` is not `None`.
-    let null_keys_are_on_busiest = hotter.no_key.partition == hotter.busiest;
-    let topic = voice.report.settings.topic(load.hotter_topic()?);
-    let takes_suffix = topic.format.bytes(b"1-0").is_ok();
-    Some(voice.plain_message(match () {
-        () if null_keys_are_on_busiest => "fix.load.null",
-        () if takes_suffix => "fix.load.none",
-        () => "fix.load.textKey",
+    Some(voice.plain_message(match voice.report.skew_advice()? {
+        SkewAdvice::NeedsKeys => "fix.needsKeys",
+        SkewAdvice::NullKeys => "fix.load.null",
+        SkewAdvice::NeedsTextKey => "fix.load.textKey",
+        SkewAdvice::NothingHelps => "fix.load.none",
     }))
 }
 

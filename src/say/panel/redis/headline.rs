@@ -16,8 +16,6 @@ use crate::{
     say::{Piece, Sentence, Text, Voice, conditional, fields, headline, ranges::number_or_dash},
 };
 
-/// If keys in at least this many slots are all on one of several masters, it is not chance: they were probably scanned from one node.
-const MIN_SLOTS_FOR_ONE_NODE_SCAN: u32 = 20;
 /// The maximum number of slot lookups that the headline answers.
 const MAX_LOOKUPS: usize = 3;
 
@@ -291,18 +289,12 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let redis = &voice.report.redis;
     let row = match answer(voice.report) {
         _ if has_even_key_counts(voice.report) => return voice.message("groups.onlyCounts"),
-        RedisAnswer::LiteralKeys(_) if seems_scanned_from_one_node(redis) => return voice.message("literal.oneNode"),
+        RedisAnswer::LiteralKeys(_) if redis.seems_scanned_from_one_node() => return voice.message("literal.oneNode"),
         RedisAnswer::UndeclaredKey => redis.command.first_with_undeclared_key(),
         RedisAnswer::CommandSpansSlots | RedisAnswer::CommandRejected => redis.command.first_rejected(),
         _ => None,
     };
     row.and_then(|row| commands::reply_caveat(voice, row)).unwrap_or_default()
-}
-
-/// Whether the keys look like the output of `redis-cli --scan`, which reads only one node.
-fn seems_scanned_from_one_node(redis: &RedisReport) -> bool {
-    let masters_used = redis.masters.iter().filter(|master| master.keys > 0).count();
-    redis.slots_used >= MIN_SLOTS_FOR_ONE_NODE_SCAN && redis.masters.len() > 1 && masters_used == 1
 }
 
 /// The slots of the Redis keys that are built from the key with this id, and whether one command may use them together.
