@@ -32,13 +32,15 @@ pub(crate) struct ColumnNotes {
 }
 
 choice! {
-    /// How an export has changed the keys, so that their hashes are not those of the producer's.
+    /// Why the keys are not the producer's.
     pub(crate) enum Damage {
         Rounded = "rounded",
         Truncated = "truncated",
         /// Every id ends in `.0`.
         Decimals = "decimals",
         NotText = "not-text",
+        /// Only the start of a compressed link could be read.
+        Link = "link",
     }
 }
 

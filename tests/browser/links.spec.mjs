@@ -287,8 +287,8 @@ test("the first picture of a compressed link is no other one", async ({ page }) 
 });
 
 for (const [name, damage, said, shown] of [
-  ["cut", (whole) => whole.slice(0, 1200), "The link is truncated or corrupted", /All \d{3} keys/],
-  ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is truncated or corrupted", /All \d{3} keys/],
+  ["cut", (whole) => whole.slice(0, 1200), "The link is truncated or corrupted", "The link is incomplete, so there is no verdict."],
+  ["changed", (whole) => `${whole.slice(0, 1200)}${whole[1200] === "A" ? "B" : "A"}${whole.slice(1201)}`, "The link is truncated or corrupted", "The link is incomplete, so there is no verdict."],
   ["empty", () => "v1z:", "corrupted and cannot be read", /1 of 10 keys/],
   ["nonsense", () => "v1z:AAAAAAAA!", "corrupted and cannot be read", /1 of 10 keys/],
 ]) {
@@ -309,7 +309,7 @@ test("a link that unpacks without end is stopped", { tag: "@full" }, async ({ pa
   const bomb = packed(`v1:b=6&rows=${"A;".repeat(20_000_000)}`);
   await page.evaluate((bomb) => { location.hash = bomb; }, bomb);
   await expect(notice(page)).toContainText("decompresses to more than a million characters");
-  await expect(sentence(page)).toContainText("The key has");
+  await expect(sentence(page)).toContainText("The link is incomplete");
 });
 
 test("the Share menu says when typed keys are in the link, and when it is long", async ({ page, context }) => {

@@ -133,7 +133,9 @@ test("a link that was cut gives its whole rows up to there, and says so", async 
   const whole = await packed(text);
   let most = 0;
   for (let length = 4; length < whole.length; length += 37) {
-    const { text: found, issue } = await fromFragment(whole.slice(0, length));
+    const { text: marked, issue } = await fromFragment(whole.slice(0, length));
+    const found = marked.replace(/&damaged=link$/, "");
+    assert.equal(found !== marked, issue === "damaged");
     assert.ok(issue === "damaged" || (issue === "lost" && found === ""), `${length}: ${issue}`);
     assert.ok(text.startsWith(found));
     assert.ok(found === "" || [";", "&"].includes(text[found.length]), `${length}: …${found.slice(-20)}`);
@@ -176,7 +178,7 @@ test("a link that was made to fill the memory is not unpacked to its end", async
   assert.ok(bomb.length < 50_000);
   const { text, issue } = await fromFragment(bomb);
   assert.equal(issue, "tooLong");
-  assert.equal(text.length, 999_999);
+  assert.equal(text.indexOf("&damaged=link"), 999_999);
 });
 
 test("a link gives away what was typed, unless a preset says the same", () => {

@@ -38,7 +38,7 @@ export async function toFragment(text) {
 }
 
 /**
- * A link's text from a fragment of either form. Never fails: what could be unpacked before a damage is used.
+ * A link's text from a fragment of either form. Never fails: what could be unpacked before a damage is used, and marked as damaged.
  * @param {string} fragment
  * @returns {Promise<Found>}
  */
@@ -50,7 +50,8 @@ export async function fromFragment(fragment) {
   const text = new TextDecoder().decode(bytes);
   if (end === 'whole') return { text: text + more, issue: null };
   const kept = cut(text);
-  return { text: kept + more, issue: kept === '' && end === 'damaged' ? 'lost' : end };
+  if (kept === '') return { text: more, issue: end === 'damaged' ? 'lost' : end };
+  return { text: `${kept}&damaged=link${more}`, issue: end };
 }
 
 /** Whether a fragment has to be unpacked. @param {string} fragment */

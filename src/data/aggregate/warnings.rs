@@ -49,7 +49,7 @@ pub fn warnings(shape: &Shape, table: &Table) -> Vec<Warning> {
                 Warning::new(WarningKind::FloatIds, &example(table.column(key).next())).or("damaged", "whole")
             }
             Damage::NotText => Warning::new(WarningKind::NotText, ""),
-            Damage::Truncated => Warning::new(WarningKind::Truncated, ""),
+            Damage::Truncated | Damage::Link => Warning::new(WarningKind::Truncated, ""),
         }
     });
     if has(Code::TableCut) && table.column_notes.damage != Some(Damage::Truncated) {

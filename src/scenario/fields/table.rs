@@ -98,7 +98,7 @@ pub(super) const FIELDS: &[Field] = &[
     list("columns", MAX_COLUMNS),
     text("data"),
     field("rejected", choice_of!("no", "yes")),
-    field("damaged", choice_of!("no", "rounded", "truncated", "decimals", "not-text")),
+    field("damaged", choice_of!("no", "rounded", "truncated", "decimals", "not-text", "link")),
     text("imported").still(),
     field("workload", Values::Choice { ids: || Workload::IDS.into() }),
     integer("events", 1, MAX_EVENTS),
