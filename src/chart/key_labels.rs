@@ -35,8 +35,18 @@ pub(super) fn fit(report: &Report, key: &str, max_columns: usize) -> String {
 
 /// A key of the replay, which may be too light to be listed; `None` if it must be left out.
 pub(crate) fn in_replay(report: &Report, key: &str, max_columns: usize) -> Option<String> {
+    distinct::label(visible(key), replayed_keys(report), max_columns)
+}
+
+/// The same for a chip, which may have room for only a few characters. Any that tell the key from the others will do.
+pub(crate) fn on_chip(report: &Report, key: &str, max_columns: usize) -> Option<String> {
+    let label = distinct::shorten(visible(key), replayed_keys(report), max_columns);
+    (!replayed_keys(report).any(|other| other != key && distinct::could_be(&label, other))).then_some(label)
+}
+
+fn replayed_keys(report: &Report) -> impl Iterator<Item = &str> {
     let replayed = report.records.iter().flat_map(|records| &records.lookups).flat_map(|row| [&row.key, &row.key_b]);
-    distinct::label(visible(key), report.listed_keys().chain(replayed.filter_map(Option::as_deref)), max_columns)
+    report.listed_keys().chain(replayed.filter_map(Option::as_deref))
 }
 
 fn visible(key: &str) -> &str {

@@ -11,6 +11,7 @@ use crate::{
     chart::{
         geometry::Rect,
         hit::Layer,
+        marked::Role,
         number,
         pen::{Pen, Tooltip},
         scene::Font,
@@ -79,7 +80,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
             bars.draw_row(pen, side, row, states);
         }
     }
-    let badges = follow::draw(pen, &bars, source);
+    let has_key = states.marked_keys().iter().any(|marked| marked.role == Role::Selected);
+    let badges = follow::draw(pen, &bars, source, has_key);
     if !pen.is_small {
         for side in Side::BOTH {
             bars.draw_numbers(pen, side, &badges[side]);

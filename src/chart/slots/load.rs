@@ -64,7 +64,7 @@ fn full_bar(span: &Span, share: f64, full_height: f64) -> Rect {
 
 fn draw_scale(pen: &mut Pen, axis: &Axis, height: f64, mean_y: Option<f64>, report: &Report) {
     let (theme, labels, x) = (pen.theme, &pen.look.labels, axis.left - LABEL_GAP);
-    let (long, short) = if report.redis.is_weighted {
+    let (long, short) = if report.redis.has_unequal_keys() {
         (labels.all_traffic(), labels.traffic())
     } else {
         (labels.all_keys(), labels.keys())
@@ -89,7 +89,7 @@ pub(super) fn texts(master: &MasterRow, report: &Report, labels: &Labels, is_bar
     let as_typed = report.master_shares_as_typed.get(usize::from(master.master)).copied().flatten();
     let before = as_typed.filter(|before| !redis.is_small() && (before - share).abs() >= NOTABLE_CHANGE);
     let change = before.map(|before| format!("{} → {percent}", number::percent(before, labels)));
-    let (with_unit, bare) = match (redis.is_weighted, redis.is_small()) {
+    let (with_unit, bare) = match (redis.has_unequal_keys(), redis.is_small()) {
         (true, _) => (fill(labels.traffic_share(), &percent), percent),
         (false, true) => (number::keys(master.keys, labels), number::count(master.keys, labels)),
         (false, false) => (fill(labels.key_share(), &percent), percent),

@@ -111,7 +111,7 @@ fn draw_headings(pen: &mut Pen, layout: &Layout, name_y: f64, is_compact: bool, 
     if is_compact {
         pen.text_right((x, name_y), Font::LABEL, color, fill(labels.master(), "").trim());
         if has_shares {
-            let unit = if report.redis.is_weighted { labels.traffic() } else { labels.keys() };
+            let unit = if report.redis.has_unequal_keys() { labels.traffic() } else { labels.keys() };
             pen.text_right((x, last_y), Font::LABEL, color, unit);
         }
     } else if !layout.shown.is_empty() {

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Resumable},
+    judge::keys::SMALL_LIST,
     redis::{hashed_range, slot},
     report::counter::Counter,
     scenario::{PLACEHOLDER, Redis, Scenario, Table, Weight, tagging::MAX_TAGGED_KEYS},
@@ -20,6 +21,8 @@ const COST_PER_ROW: usize = 4;
 pub(crate) struct Ids {
     settings: IdSettings,
     listed: Counter,
+    /// The Redis keys without a listed id, by their first part.
+    unrelated: Counter,
 }
 
 /// What decides the ids and their names, besides the keys.
@@ -56,8 +59,19 @@ impl Ids {
         if hashed_range(name).start > 0 {
             return None;
         }
-        let id = self.in_pattern(name).or_else(|| whole_parts(name).find(|part| self.contains(&name[part.clone()])))?;
+        let id = self.in_pattern(name).or_else(|| self.as_part(name).filter(|_| !self.is_in_large_family(name)))?;
         (!name[..id.end].iter().any(|byte| b"{}".contains(byte))).then_some(id)
+    }
+
+    fn as_part(&self, name: &[u8]) -> Option<Range<usize>> {
+        whole_parts(name).find(|part| self.contains(&name[part.clone()]))
+    }
+
+    /// Whether many keys that start like this one have no listed id. `order-42` then stays with the other orders, beside the id `42`.
+    fn is_in_large_family(&self, name: &[u8]) -> bool {
+        self.unrelated
+            .find(first_part(name))
+            .is_some_and(|group| self.unrelated.groups[group as usize].keys > SMALL_LIST)
     }
 
     pub fn in_pattern(&self, name: &[u8]) -> Option<Range<usize>> {
@@ -71,6 +85,10 @@ impl Ids {
     fn names(&self, id: &[u8], is_tagged: bool) -> impl Iterator<Item = Vec<u8>> {
         self.settings.patterns.iter().map(move |pattern| Redis::fill(pattern, id, is_tagged))
     }
+}
+
+fn first_part(name: &[u8]) -> &[u8] {
+    whole_parts(name).next().map_or(name, |part| &name[part])
 }
 
 /// The Redis keys of a list that has ids.
@@ -140,7 +158,7 @@ impl Progress {
         let (all, count) = (0..is_id.len(), is_id.iter().filter(|is_id| **is_id).count());
         let fits = count * settings.patterns.len() + (all.len() - count) <= MAX_TAGGED_KEYS;
         let names = (count > 0 && fits).then(|| Names {
-            ids: Arc::new(Ids { settings, listed: Counter::default() }),
+            ids: Arc::new(Ids { settings, listed: Counter::default(), unrelated: Counter::default() }),
             all: Rc::new(Table::new([""])),
             others: Rc::new(Table::new([""])),
             input_rows: Vec::new(),
@@ -162,13 +180,17 @@ impl Progress {
                     ids.listed.add(&id, 0);
                 }
             })?;
+            budget.scan(uncompared, COST_PER_ROW, |range| {
+                for (row, key) in keys(range).filter(|(row, _)| !is_id[*row]) {
+                    if ids.in_pattern(&key).is_some() {
+                        repeated.insert(key.into(), rows.weight(row));
+                    } else if ids.as_part(&key).is_none() {
+                        ids.unrelated.add(first_part(&key), 0);
+                    }
+                }
+            })?;
         }
         let ids = Arc::clone(&names.ids);
-        budget.scan(uncompared, 1, |range| {
-            for (row, key) in keys(range).filter(|(row, key)| !is_id[*row] && ids.in_pattern(key).is_some()) {
-                repeated.insert(key.into(), rows.weight(row));
-            }
-        })?;
         budget.scan(unnamed, COST_PER_ROW, |range| {
             for (row, key) in keys(range) {
                 let (weight, first) = (rows.weight(row), names.all.len());

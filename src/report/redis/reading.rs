@@ -3,7 +3,7 @@
 //! 1. A key with `:`, `/` or a brace is a Redis key, unless it is a time. So is the empty key, which no tag can hold.
 //! 2. So is a key that another one groups with by a shared id, as `user_7_cart` does with `user_7_profile`. Only those two are
 //!    compared. But a short number with up to three values among 20 keys is no id: it is a region, as in `acct-eu-west-1-acme`.
-//! 3. A pattern is read as its first key is.
+//! 3. A pattern is read as its first key is. It changes no single key, since only that first key would be compared.
 //! 4. A long list has one reading: that of most of its keys. Keys that the user typed beside it keep their own.
 
 use alloc::{borrow::Cow, boxed::Box, collections::BTreeSet, rc::Rc, vec, vec::Vec};
@@ -41,8 +41,8 @@ pub(super) fn ids(scenario: &Scenario, budget: &Budget) -> Resumable<Vec<bool>> 
     let has_regions = numbers.len() >= MIN_KEYS_OF_REGIONS && (2..=MAX_REGIONS).contains(&values.len());
     for (range, key) in &firsts {
         let has_region = has_regions && inner_ids(key).all(|id| values.contains(id));
-        let is_grouped =
-            || !has_region && firsts.iter().any(|(_, other)| other != key && are_grouped_by_id(key, other));
+        let mut others = firsts.iter().filter(|(rows, other)| other != key && (rows.len() == 1 || range.len() > 1));
+        let mut is_grouped = || !has_region && others.any(|(_, other)| are_grouped_by_id(key, other));
         is_id[(*range).clone()].fill(looks_like_id(key) && (is_time(key) || !is_grouped()));
     }
     Ok(is_id)

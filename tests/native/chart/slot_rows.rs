@@ -293,3 +293,12 @@ fn narrow_columns_keep_the_numbers_of_their_masters() {
     let numbers = texts.iter().filter(|(_, area)| (area[1] - heading[1]).abs() < 2.0 && area[0] > heading[2]);
     assert_eq!(numbers.map(|(text, _)| &**text).filter(|text| *text != "slot").collect::<String>(), "012345678");
 }
+
+#[test]
+fn the_bars_of_ids_beside_redis_keys_are_labelled_with_traffic() {
+    for (keys, unit) in [(&["7", "8"][..], " keys"), (&["7", "cart:8", "cart:9"], "traffic")] {
+        let report = evaluate(keys, "redis.keys=auto");
+        let texts = texts(Chart::Slots, &report, &Told("height=480").look(Chart::Slots, 1200.0));
+        assert!(texts.iter().any(|(text, _)| text.ends_with(unit)), "{texts:?}");
+    }
+}

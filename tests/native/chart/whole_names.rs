@@ -133,3 +133,28 @@ fn with_a_capacity_the_plan_has_its_share_and_no_blue_bar_above_it() {
         assert!(heights[0] <= 101.0, "{link}: {heights:?}");
     }
 }
+
+#[test]
+fn a_selected_key_does_not_cover_the_count_of_its_partition() {
+    let report = reported("v1:origin=own&topics=2&join=keyed&a=24&b=24&patterns=dev-<1..3000>", None);
+    for row in &report.keys.rows[..60] {
+        let mut look = Told("height=236").look(Chart::Mapping, WIDTHS[0]);
+        look.pin = Some(Pick::Key { id: row.id });
+        let texts = texts(Chart::Mapping, &report, &look);
+        let middle = |is_it: &dyn Fn(&str) -> bool| {
+            texts.iter().find(|(text, _)| is_it(text)).map(|(_, area)| f64::midpoint(area[1], area[3])).unwrap()
+        };
+        let distance = (middle(&|text| text.starts_with("dev-")) - middle(&|text| text.ends_with(" keys"))).abs();
+        assert!(distance >= 20.0, "{texts:?}");
+    }
+}
+
+#[test]
+fn a_stored_value_in_a_narrow_replay_keeps_what_tells_its_key_apart() {
+    let link = "v1:origin=own&topics=2&join=keyed&a=4&b=10&panel=records&records.step=3";
+    let report = reported(link, Some("rider-amsterdam\nrider-berlin\nrider-oslo"));
+    let texts = texts(Chart::Records, &report, &Told("height=300").look(Chart::Records, 688.0));
+    for word in ["…ams", "…ber", "…oslo"] {
+        assert!(texts.iter().any(|(text, _)| text.starts_with(word) && text.contains('=')), "{texts:?}");
+    }
+}

@@ -88,6 +88,18 @@ fn a_key_with_a_listed_id_joins_its_group() {
 }
 
 #[test]
+fn a_key_of_a_large_family_stays_in_it_beside_its_id() {
+    let report = auto(&["1002"], "patterns=order:<1000..1099>&redis.tags=on&redis.families={order}:<id>");
+    assert!(names(&report).contains("{order}:1001 {order}:1002 {order}:1003"), "{}", names(&report));
+}
+
+#[test]
+fn a_pattern_does_not_change_the_reading_of_a_key() {
+    let report = auto(&["cust-1", "cust-2"], "patterns=order-<1..100>");
+    assert!(is_id(&report, "cust-1") && is_id(&report, "cust-2"));
+}
+
+#[test]
 fn a_name_that_arises_twice_is_one_key() {
     let report = auto(&["user:alice", "alice"], "redis.tags=on");
     assert_eq!(report.redis.masters.iter().map(|master| (master.keys, master.weight)).next(), Some((2, 2.0)));

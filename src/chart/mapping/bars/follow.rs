@@ -5,11 +5,12 @@ use alloc::{
     string::{String, ToString},
     vec::Vec,
 };
+use core::cmp::Ordering;
 
 use super::Bars;
 use crate::{
     chart::{
-        geometry::{Point, Rect, curve_with},
+        geometry::{Point, Rect, clamp, curve_with},
         number,
         pen::{Pen, SHORT_MISMATCH_DASH},
         placement::{capacity, spread},
@@ -41,6 +42,8 @@ const BADGE_MARGIN: f64 = 2.0;
 const LABEL_HEIGHT: f64 = 16.0;
 /// From a line to the middle of its label.
 const LABEL_OFFSET: f64 = 13.0;
+/// The same from the middle of a selected key's tooltip.
+const LABEL_OFFSET_FROM_KEY: f64 = 23.0;
 /// From a rail to the labels.
 const LABEL_INSET: f64 = 10.0;
 
@@ -52,7 +55,9 @@ struct Label {
 }
 
 /// Draws the lines with their labels, and a badge with the partition number at each end. Returns the badges' y coordinates.
-pub(super) fn draw(pen: &mut Pen, bars: &Bars, source: Source) -> [Vec<f64>; 2] {
+///
+/// `has_key` says that a selected key is drawn on top.
+pub(super) fn draw(pen: &mut Pen, bars: &Bars, source: Source, has_key: bool) -> [Vec<f64>; 2] {
     let (lanes, report) = (&bars.lanes, bars.report);
     let (flows, measure) = (&report.mapping.flows, report.settings.by);
     let side = source.topic.select(Side::A, Side::B);
@@ -79,9 +84,17 @@ pub(super) fn draw(pen: &mut Pen, bars: &Bars, source: Source) -> [Vec<f64>; 2] 
     }
 
     labelled.order_by_key(|(partition, _)| *partition);
-    let label = |&(partition, amount): &(u32, Amount)| Label {
+    // A selected key's tooltip lies on a matching line, and stays inside the chart.
+    let key_y = clamp(start.1, LABEL_OFFSET_FROM_KEY, lanes.height() - LABEL_OFFSET_FROM_KEY);
+    let label_y = |partition: u32| match partition.cmp(&source.partition) {
+        Ordering::Equal if has_key && key_y < LABEL_OFFSET_FROM_KEY + LABEL_HEIGHT => key_y + LABEL_OFFSET_FROM_KEY,
+        Ordering::Equal if has_key => key_y - LABEL_OFFSET_FROM_KEY,
         // On the side of the line that the curve does not come from.
-        y: end(partition).1 + if partition > source.partition { LABEL_OFFSET } else { -LABEL_OFFSET },
+        Ordering::Greater => end(partition).1 + LABEL_OFFSET,
+        _ => end(partition).1 - LABEL_OFFSET,
+    };
+    let label = |&(partition, amount): &(u32, Amount)| Label {
+        y: label_y(partition),
         text: amount_label(pen, report, amount),
         font: Font::STRONG,
         color: if partition == source.partition { theme.on } else { theme.off },

@@ -122,7 +122,8 @@ impl<'a> Frame<'a> {
         let Some(key) = key else { return self.labels.no_key().into() };
         let is_followed = core::ptr::eq(row, self.followed_lookup);
         let without_room = || if is_followed { key_labels::fit(self.report, key, columns) } else { "…".into() };
-        key_labels::in_replay(self.report, key, columns).unwrap_or_else(without_room) + suffix
+        let label = key_labels::in_replay(self.report, key, columns);
+        label.or_else(|| key_labels::on_chip(self.report, key, columns)).unwrap_or_else(without_room) + suffix
     }
 
     /// `alice=42`, or the key alone if the row has no value.
