@@ -358,7 +358,7 @@ Examples:
 
 /// Stream each key's partitions, as a filter for query engines
 ///
-/// Reads one key per line and prints one tab-separated column per topic, in constant memory. Every byte before the line feed is part of
+/// Reads one key per line and prints one tab-separated column per topic, in constant memory. Every byte before the LF or CRLF is part of
 /// the key. Pass binary keys as hex digits, with a.format=hex b.format=hex.
 #[derive(Group)]
 #[command(after_help = FILTER)]

@@ -16,7 +16,7 @@ impl Builder {
     ///
     /// # Errors
     ///
-    /// The key format of a further topic whose keys a Connect converter writes, unless that is set.
+    /// The key format of a further topic whose serializer or converter does not tell the key bytes, unless that is set.
     #[doc(hidden)]
     pub fn add_configurations(&mut self, configurations: &[String]) -> Result<usize, Setting> {
         let mut producers = Vec::new();
@@ -47,7 +47,7 @@ impl Builder {
             if states(alone, Field::KeyFormat) && !self.is_set(&format) {
                 self.set(&format, alone.a.format.id(), Origin::Observed);
             }
-            if notes(alone, Note::KeyConverter) && !self.is_set(&format) {
+            if Note::UNKNOWN_BYTES.into_iter().any(|note| notes(alone, note)) && !self.is_set(&format) {
                 return Err(Setting::Format(id));
             }
         }

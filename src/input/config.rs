@@ -134,7 +134,10 @@ fn key_format(settings: &Settings, source: &mut Source) {
     let Some(class) = settings.last("key.serializer") else { return };
     let name = class.strip_prefix("org.apache.kafka.common.serialization.").unwrap_or(class);
     match name.strip_suffix("Serializer") {
-        Some("String") => source.push(Field::KeyFormat, "text", &[]),
+        Some("String") => match string_format(settings) {
+            Some(format) => source.push(Field::KeyFormat, format, &[]),
+            None => source.add_note(Note::CustomSerializer),
+        },
         Some(name) if is_one_of(name, &["short", "integer", "long", "float", "double", "boolean", "uuid"]) => {
             source.push(Field::KeyFormat, &name.to_ascii_lowercase(), &[]);
         }
@@ -142,6 +145,25 @@ fn key_format(settings: &Settings, source: &mut Source) {
             source.add_note(Note::SchemaSerializer);
         }
         _ => source.add_note(Note::CustomSerializer),
+    }
+}
+
+/// The key format of `StringSerializer`; `None` for a character encoding that no format has.
+fn string_format(settings: &Settings) -> Option<&'static str> {
+    let for_both = || {
+        settings
+            .all("serializer.encoding")
+            .filter(|one| !one.is("value.serializer.encoding") && !one.is("deserializer.encoding"))
+            .last()?
+            .first()
+    };
+    let Some(encoding) = settings.last("key.serializer.encoding").or_else(for_both) else { return Some("text") };
+    match &*encoding.to_ascii_lowercase().replace(['-', '_'], "") {
+        "utf8" => Some("text"),
+        "utf16" => Some("utf-16"),
+        "utf16be" => Some("utf-16be"),
+        "utf16le" => Some("utf-16le"),
+        _ => None,
     }
 }
 

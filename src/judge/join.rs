@@ -138,7 +138,7 @@ fn compare(a: &Sample, b: &Sample, shared: Shared) -> Option<Cause> {
         {
             Some(Cause::Formats)
         }
-        _ if shared.keys == 0 && a.shares_keys_in_any_case(b) => Some(Cause::Case),
+        _ if a.differs_in_case(b, shared) => Some(Cause::Case),
         _ => (shared.apart > 0).then_some(Cause::Misplaced),
     }
 }

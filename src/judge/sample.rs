@@ -134,14 +134,24 @@ impl Sample {
         shared
     }
 
-    /// Whether several text keys are in both samples once their case is ignored.
-    pub(super) fn shares_keys_in_any_case(&self, other: &Self) -> bool {
+    /// Whether several text keys are in both samples only once their case is ignored. Beside `shared` keys that match exactly, that counts
+    /// only if one sample has a single case: ids such as `aB` and `Ab` can be different.
+    pub(super) fn differs_in_case(&self, other: &Self, shared: Shared) -> bool {
         const MIN_TWINS: usize = 3;
+        let lacks =
+            |sample: &Self, is_case: fn(&u8) -> bool| !sample.keys.iter().any(|key| key.bytes.iter().any(is_case));
+        let has_one_case =
+            |sample: &Self| lacks(sample, u8::is_ascii_uppercase) || lacks(sample, u8::is_ascii_lowercase);
         if !matches!(self.encoding, Encoding::Text | Encoding::Json) {
             return false;
         }
-        let ours: BTreeSet<_> = tree_of(self.keys.iter().map(|key| key.bytes.to_ascii_lowercase()));
-        other.keys.iter().filter(|key| ours.contains(&key.bytes.to_ascii_lowercase())).nth(MIN_TWINS - 1).is_some()
+        let (plain, mixed) = if has_one_case(other) { (other, self) } else { (self, other) };
+        if shared.keys > 0 && !has_one_case(plain) {
+            return false;
+        }
+        let folded: BTreeSet<_> = tree_of(plain.keys.iter().map(|key| key.bytes.to_ascii_lowercase()));
+        let twins = mixed.keys.iter().filter(|key| folded.contains(&key.bytes.to_ascii_lowercase())).count();
+        twins >= shared.keys as usize + MIN_TWINS
     }
 
     /// Whether most text keys have white space at their start, at their end, and between the members of a JSON object.

@@ -164,6 +164,9 @@ pub struct Diagnosis {
     /// `None` unless the question is [`Panel::Consumers`](crate::scenario::Panel::Consumers) and the output has a complete assignment that
     /// can be simulated.
     pub what_if: Option<[String; 2]>,
+    /// Another consumer group that has a problem, if the diagnosed one has none and was not selected.
+    #[serde(skip)]
+    pub(crate) group_with_problem: Option<String>,
     /// Decides which tool and settings the next steps name.
     #[serde(skip)]
     pub(crate) group_type: GroupType,

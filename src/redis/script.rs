@@ -159,14 +159,24 @@ impl<'a> Eval<'a> {
         self.calls().into_iter().flatten().collect()
     }
 
+    /// What an argument of a call sends: all items of an unpacked table, or else one value.
+    fn values(&self, expression: &str) -> Vec<Vec<u8>> {
+        match expression.trim() {
+            "unpack(KEYS)" => self.keys.to_vec(),
+            "unpack(ARGV)" => self.arguments.to_vec(),
+            _ => Vec::from([evaluate(expression, self.keys, self.arguments).unwrap_or(UNKNOWN.into())]),
+        }
+    }
+
     /// The arguments of each call of a known command.
     fn calls(&self) -> Vec<Vec<Operand<'a>>> {
         let mut calls = Vec::new();
         for call in self.script.split("redis.").skip(1) {
             let Some(list) = call.strip_prefix('p').unwrap_or(call).strip_prefix("call(") else { continue };
-            let expressions = split(list, ",");
-            let value = |expression: &&str| evaluate(expression, self.keys, self.arguments).unwrap_or(UNKNOWN.into());
-            let sent: Vec<_> = expressions.iter().map(value).collect();
+            let arguments = split(list, ",")
+                .into_iter()
+                .flat_map(|expression| self.values(expression).into_iter().map(move |value| (expression, value)));
+            let (expressions, sent): (Vec<_>, Vec<_>) = arguments.unzip();
             let Found::Command(command) = find(&sent) else { continue };
             let positions = command.positions(&sent);
             let has_fixed_roles = !positions.is_empty()
@@ -207,7 +217,7 @@ fn split<'a>(text: &'a str, separator: &str) -> Vec<&'a str> {
     parts
 }
 
-/// The value of string literals, `KEYS[n]` and `ARGV[n]`, joined by `..`.
+/// The value of string and integer literals, `KEYS[n]` and `ARGV[n]`, joined by `..`.
 fn evaluate(expression: &str, keys: &[Vec<u8>], arguments: &[Vec<u8>]) -> Option<Vec<u8>> {
     let mut value = Vec::new();
     for term in split(expression, "..").into_iter().map(str::trim) {
@@ -216,7 +226,8 @@ fn evaluate(expression: &str, keys: &[Vec<u8>], arguments: &[Vec<u8>]) -> Option
             let index: usize = term.strip_prefix(name)?.strip_suffix(']')?.parse().ok()?;
             list.get(index.checked_sub(1)?).cloned()
         };
-        let literal = literal('\'').or_else(|| literal('"')).map(Vec::from);
+        let number = Some(term).filter(|term| term.parse::<u32>().is_ok());
+        let literal = literal('\'').or_else(|| literal('"')).or(number).map(Vec::from);
         value.extend(literal.or_else(|| item("KEYS[", keys)).or_else(|| item("ARGV[", arguments))?);
     }
     Some(value)
@@ -224,6 +235,14 @@ fn evaluate(expression: &str, keys: &[Vec<u8>], arguments: &[Vec<u8>]) -> Option
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn keys_are_found_after_a_literal_count_and_in_an_unpacked_table() {
+        for call in ["'zunionstore', KEYS[1], 2, 'a', 'b'", "'mget', KEYS[1], unpack(ARGV)"] {
+            let words = ["EVAL", &alloc::format!("return redis.call({call})"), "1", "c", "a", "b"].map(Into::into);
+            assert_eq!(super::accessed_keys(&words), [b"c", b"a", b"b"], "{call}");
+        }
+    }
+
     #[test]
     fn keys_are_found_in_literals_arguments_and_concatenations() {
         let script = "redis.call('set', KEYS[1], f(a, b)); redis.pcall(\"mget\", 'a,b)', name, 'cart:' .. ARGV[1])";

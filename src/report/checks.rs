@@ -12,6 +12,8 @@ use super::{
 use crate::{
     assignor::Assignor,
     judge::{stats::Stats, topic::Fault},
+    observed::diagnose::ObservedTopic,
+    partitioner::{Rule, catalog::resolve},
     scenario::{Setting, TopicId},
 };
 
@@ -22,20 +24,34 @@ pub struct Skew {
     pub at_least: f64,
     /// The assumed values that `ratio` rests on.
     pub assumed: Vec<Setting>,
+    /// Whether the load of some partition is unknown.
+    pub is_partial: bool,
 }
 
 impl Skew {
+    /// `None` if cluster output has no load for the topic.
+    pub fn of_output(topic: &ObservedTopic) -> Option<Self> {
+        let (ratio, load) = (topic.skew?, topic.load());
+        let known = load.iter().flatten().count();
+        // The least is reached if every unknown partition equals the busiest known one.
+        let at_least = load.len() as f64 / (known as f64 / ratio + (load.len() - known) as f64);
+        let is_partial = known < load.len();
+        Some(Self { at_least: if is_partial { at_least } else { ratio }, is_partial, ..Self::observed(ratio) })
+    }
+
     pub const fn observed(ratio: f64) -> Self {
-        Self { ratio, at_least: ratio, assumed: Vec::new() }
+        Self { ratio, at_least: ratio, assumed: Vec::new(), is_partial: false }
     }
 }
 
 /// Whether a join works.
 pub struct JoinCheck {
-    /// The conditions that fail, whatever the assumed values are. A partitioner that is not simulated fails.
+    /// The conditions that fail, whatever the assumed values are.
     pub failed: Vec<CheckKind>,
     /// The assumed values that could fail it.
     pub assumed: Vec<Setting>,
+    /// Whether it depends on a partitioner that is not simulated.
+    pub is_not_simulated: bool,
     /// Whether sampled records cannot tell.
     pub is_unknown: bool,
     /// Whether both topics have a salt.
@@ -76,6 +92,9 @@ impl Report {
         let required = self.verdict.lights.iter().filter(|check| check.is_required);
         let failing = required.filter(|check| !check.passes && check.id != CheckKind::Consumers);
         let mut failed: Vec<_> = failing.map(|check| check.id).filter(|check| is_decided(*check)).collect();
+        let is_not_simulated =
+            !is_observed && failed.contains(&CheckKind::Partitioner) && self.has_unknown_partitioner();
+        failed.retain(|check| !is_not_simulated || *check != CheckKind::Partitioner);
 
         let topics = dependency::compared_topics(self);
         let settings = [dependency::counts(&topics), dependency::join(self, Policy::Check, &topics, Need::Result)];
@@ -91,7 +110,15 @@ impl Report {
             }
         }
         let is_unknown = self.verdict.id == "undecided";
-        JoinCheck { failed, assumed, is_unknown, is_salted: self.has_salted_join() }
+        JoinCheck { failed, assumed, is_not_simulated, is_unknown, is_salted: self.has_salted_join() }
+    }
+
+    /// Whether the partitioner of topic A or B is not simulated, so that it may or may not agree with the other.
+    pub(crate) fn has_unknown_partitioner(&self) -> bool {
+        let is_unknown = |topic| {
+            resolve(&self.settings.topic(topic).client).is_some_and(|client| matches!(client.rule, Rule::NotComputed))
+        };
+        TopicId::PAIR.into_iter().any(is_unknown)
     }
 
     /// The skew of topic A or B. Records that the producer spreads count too. Sampled records count where they are, not where the
@@ -129,7 +156,7 @@ impl Report {
             let heaviest = load.heaviest.first().map_or(0.0, |key| key.weight / weight(load.total));
             load.fixed_part().ratio(heaviest / load.fair_share)
         };
-        Some(Skew { ratio, at_least, assumed })
+        Some(Skew { at_least, assumed, ..Skew::observed(ratio) })
     }
 
     /// The skew of the masters of a Redis cluster: by the keys in its output, or else by the load of the scenario's complete keys.
@@ -142,7 +169,7 @@ impl Report {
         }
         let ratio = self.redis.skew().filter(|_| self.settings.literal_keys)?;
         Some(if self.settings.layout.is_empty() && self.is_open(Setting::Masters) {
-            Skew { ratio, at_least: 1.0, assumed: Vec::from([Setting::Masters]) }
+            Skew { at_least: 1.0, assumed: Vec::from([Setting::Masters]), ..Skew::observed(ratio) }
         } else {
             Skew::observed(ratio)
         })

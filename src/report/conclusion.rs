@@ -64,7 +64,10 @@ impl Report {
 
     /// The problem or reservation that the panel's text starts with.
     pub(crate) fn leading_reason(&self, panel: Panel) -> Option<Reason> {
-        if self.observations().is_some() || panel::answering(self, panel) != panel {
+        if let Some(diagnosis) = self.observations() {
+            return self.problem(panel).or_else(|| diagnosis.reservation(panel));
+        }
+        if panel::answering(self, panel) != panel {
             return None;
         }
         self.about_missing_keys(panel).or_else(|| self.problem(panel)).or_else(|| self.reservation(panel))
@@ -99,6 +102,9 @@ impl Report {
 
     /// A certain failure that the panel's own answer does not look for. It yields to that answer's problem, except in Plan and Redis.
     pub(crate) fn problem(&self, panel: Panel) -> Option<Reason> {
+        if let Some(diagnosis) = self.observations() {
+            return diagnosis.problem(panel);
+        }
         let computed = panel::computed_answer(self, panel);
         let has_own_problem = computed.is_problem() && self.about_kind_of_join(panel).is_none();
         let is_about_join = match panel {

@@ -89,7 +89,7 @@ pub(super) fn join_of_kind(
         let compares_partitioner = join == Join::Keyed || (join == Join::ForeignKey && topic == TopicId::B);
         let needs = ProducerNeeds {
             client: need_if(compares_partitioner),
-            format: need_if(compares_bytes && (formats_differ || report.has_key_converter(topic))),
+            format: need_if(compares_bytes && (formats_differ || report.unknown_key_bytes(topic).is_some())),
             schema: need_if(compares_bytes),
         };
         producer(report, topic, needs)

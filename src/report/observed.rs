@@ -14,17 +14,18 @@
 use alloc::{boxed::Box, collections::BTreeSet, format, string::String, vec, vec::Vec};
 use core::cell::OnceCell;
 
-use super::{Report, evidence::Found, label};
+use super::{Reason, Report, evidence::Found, label};
 use crate::{
     hash::crc32,
     observed::{
-        Diagnosis, Note, SourceKind,
+        Diagnosis, Field, Note, Observed, SourceKind,
         diagnose::{Caveat, Context, Finding, FindingPanel, ObservedTopic, Sample},
     },
     order::tree_of,
     partitioner::{PartitionCount, Placement, Rule, catalog::ROWS as CLIENTS},
     redis,
-    scenario::{Join, Scenario, Seen, Setting, Topic, TopicId},
+    scenario::{Join, Panel, Scenario, Seen, Setting, Topic, TopicId},
+    tone::Tone,
 };
 
 /// The maximum number of keys that are hashed here. This work is not cached and cannot pause.
@@ -46,10 +47,29 @@ impl Report {
         self.observed.as_deref().filter(|diagnosis| diagnosis.shown)
     }
 
-    /// Whether pasted configuration says that a Connect converter writes this topic's keys, and no sample shows their bytes.
-    pub(crate) fn has_key_converter(&self, topic: TopicId) -> bool {
-        let is_configured = self.observed.as_ref().is_some_and(|diagnosis| diagnosis.has_note(Note::KeyConverter));
-        topic == TopicId::A && is_configured && !self.has_sampled_records(topic)
+    /// Why pasted configuration leaves the bytes of this topic's keys unknown, unless a sample shows them.
+    pub(crate) fn unknown_key_bytes(&self, topic: TopicId) -> Option<Note> {
+        let diagnosis = self.observed.as_ref().filter(|_| topic == TopicId::A && !self.has_sampled_records(topic))?;
+        Note::UNKNOWN_BYTES.into_iter().find(|note| diagnosis.has_note(*note))
+    }
+}
+
+impl Diagnosis {
+    /// A certain failure that the panel's leading finding does not look for.
+    pub(super) fn problem(&self, panel: Panel) -> Option<Reason> {
+        self.lead(panel.id()).filter(|lead| panel == Panel::Redis && lead.tone != Tone::Problem)?;
+        let crossing = self.caveats.iter().map(|caveat| match caveat {
+            Caveat::Note { note: Note::CrossSlotCommands | Note::CrossSlotTransactions, n, .. } => *n,
+            _ => 0,
+        });
+        Some(crossing.fold(0, u64::saturating_add)).filter(|count| *count > 0).map(Reason::CrossSlotTraffic)
+    }
+
+    /// Why the panel's leading finding is no all-clear for the whole output, although it shows no problem.
+    pub(super) fn reservation(&self, panel: Panel) -> Option<Reason> {
+        self.lead(panel.id()).filter(|lead| panel != Panel::Redis && lead.tone == Tone::Good)?;
+        let is_reordered = panel == Panel::Consumers && self.topics.iter().any(|topic| topic.is_reordered);
+        self.group_with_problem.as_ref().map(|_| Reason::OtherGroup).or(is_reordered.then_some(Reason::AssumedOrder))
     }
 }
 
@@ -135,7 +155,21 @@ fn diagnose(scenario: &Scenario, producers_a: Option<&Found>) -> Diagnosis {
         // The Redis masters, and whether the user gave their slot ranges.
         ..redis_cluster_context
     };
-    Diagnosis::new(&scenario.observed, &context)
+    let diagnosis = Diagnosis::new(&scenario.observed, &context);
+    Diagnosis { group_with_problem: group_with_problem(&scenario.observed, &diagnosis), ..diagnosis }
+}
+
+/// The first other consumer group with a problem. `None` if the user has selected the diagnosed group, or if that has a problem itself.
+fn group_with_problem(output: &Observed, diagnosis: &Diagnosis) -> Option<String> {
+    let has_problem = |diagnosis: &Diagnosis| diagnosis.findings.iter().any(|finding| finding.tone == Tone::Problem);
+    if output.group == diagnosis.group || has_problem(diagnosis) {
+        return None;
+    }
+    let of_group = |group: &str| {
+        let sources = output.sources.iter().filter(|source| source.name(Field::Group) == group).cloned().collect();
+        Diagnosis::new(&Observed { sources, interval: output.interval, ..Observed::default() }, &Context::default())
+    };
+    diagnosis.groups.iter().find(|group| **group != diagnosis.group && has_problem(&of_group(group))).cloned()
 }
 
 fn is_keyless(sampled: &Seen) -> bool {

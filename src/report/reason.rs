@@ -19,6 +19,12 @@ pub enum Reason {
     OverCapacity,
     /// A chosen hash tag would give a key the name of another.
     CollidingName,
+    /// This many recorded Redis commands and transactions have keys in several slots.
+    CrossSlotTraffic(#[serde(skip)] u64),
+    /// Another consumer group of the output has a problem.
+    OtherGroup,
+    /// Lag rose without new records between two snapshots without dates, so they were taken as newest first.
+    AssumedOrder,
     /// The result is about a condition that this kind of join does not need.
     NotNeeded,
     /// Records replays a join by key in place of a foreign-key join.

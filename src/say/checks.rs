@@ -122,6 +122,9 @@ fn partitioner_reason(voice: &Voice, passes: bool) -> String {
         let client = names::client(&settings.a.client, &voice.words);
         return voice.message_with("light.partitioner.twice", &values![client = client]).plain();
     }
+    if !passes && voice.report.has_unknown_partitioner() {
+        return voice.plain_message("light.partitioner.unknown");
+    }
     // "both clients agree", or "fails silently"
     voice.plain_message(if passes { "light.partitioner.on" } else { "light.partitioner.off" })
 }

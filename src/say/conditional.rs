@@ -6,7 +6,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     Piece, Sentence, Text, Voice, all_clear, assumed, headline, names,
-    panel::{consumers::headline::names_outliers, yields_to_records},
+    panel::{cluster_output::caveats::note_message, consumers::headline::names_outliers, yields_to_records},
     reservation,
 };
 use crate::{
@@ -148,8 +148,7 @@ pub(super) fn explanation(voice: &Voice, conditions: &[Dependency]) -> Option<Te
         Setting::Client(topic) if compares_topics => {
             with_other_client(voice, topic).unwrap_or_else(|| voice.message("own.why.clients"))
         }
-        Setting::Format(topic) if report.has_key_converter(topic) => voice.message("observed.caveat.key-converter"),
-        Setting::Format(_) => voice.message("own.why.formats"),
+        Setting::Format(topic) => why_format_matters(voice, topic),
         Setting::Schema(_) => voice.message("own.why.schemas"),
         _ => voice.message("if.change"),
     })
@@ -202,4 +201,9 @@ fn starts_with_name(voice: &Voice, text: &str) -> bool {
     word.chars().skip(1).any(char::is_uppercase)
         || ["Kafka", "Redis"].contains(&&*word)
         || names.any(|name| first_word(&name) == word)
+}
+
+/// Why the key format of a topic is asked for.
+pub(super) fn why_format_matters(voice: &Voice, topic: TopicId) -> Text {
+    voice.message(voice.report.unknown_key_bytes(topic).and_then(note_message).unwrap_or("own.why.formats"))
 }

@@ -70,6 +70,12 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::NoTimeout => both("reserved.timeout.lead", "reserved.timeout.rest"),
         Reason::OverCapacity => over_capacity(voice, plain),
         Reason::CollidingName => collision(voice).unwrap_or_default(),
+        Reason::CrossSlotTraffic(n) => {
+            let count = u32::try_from(n).unwrap_or(u32::MAX);
+            (voice.count_if_any("reserved.crossing", count), Text::join([plain.lead, plain.rest]))
+        }
+        Reason::OtherGroup => other_group(voice).unwrap_or_default(),
+        Reason::AssumedOrder => both("reserved.order.lead", "reserved.order.rest"),
         Reason::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
         Reason::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
         Reason::DoubledPartitions(n) => {
@@ -174,6 +180,17 @@ fn over_capacity(voice: &Voice, plain: Sentence) -> (Text, Text) {
     (voice.message_with("reserved.overCapacity.lead", &values), Text::join([plain.lead, to_plan]))
 }
 
+/// The group with the problem, and the way to its diagnosis.
+fn other_group(voice: &Voice) -> Option<(Text, Text)> {
+    let diagnosis = voice.report.observations()?;
+    let other = diagnosis.group_with_problem.as_ref()?;
+    let values = values![other = voice.shorten(other), group = voice.shorten(&diagnosis.group)];
+    Some((
+        voice.message_with("reserved.otherGroup.lead", &values),
+        voice.message_with("reserved.otherGroup.rest", &values),
+    ))
+}
+
 /// The number of keys whose new name is taken, and one of them.
 fn collision(voice: &Voice) -> Option<(Text, Text)> {
     let rename = &voice.report.redis.table.rename;
@@ -188,6 +205,7 @@ fn damaged_keys(voice: &Voice) -> (Text, Text) {
         Damage::Truncated => "reserved.damaged.truncated",
         Damage::Decimals => "reserved.damaged.decimals",
         Damage::NotText => "reserved.damaged.notText",
+        Damage::Link => return (voice.message("reserved.damaged.link"), voice.message("reserved.damaged.link.rest")),
     };
     (voice.message(lead), voice.message("reserved.damaged.rest"))
 }

@@ -146,6 +146,7 @@ impl Checked<'_> {
             return Some(self.undecided("cli.observed.expectClient"));
         }
         self.asks_for(&check.assumed)
+            .or_else(|| check.is_not_simulated.then(|| self.undecided("cli.check.notSimulated")))
             .or_else(|| check.is_unknown.then(|| Undecided(why_unknown(report, words))))
             .or_else(|| check.is_salted.then(|| self.undecided("cli.check.salted")))
     }
@@ -170,8 +171,10 @@ impl Checked<'_> {
             let chance = is_chance.then(|| words.text("cli.maxSkew.chance"));
             return Some(self.failed_on_keys([failure].into_iter().chain(chance).collect::<Vec<_>>().join(" ")));
         }
+        let is_partial = all.iter().any(|(_, skew)| skew.is_partial);
         let assumed: Vec<_> = all.into_iter().flat_map(|(_, skew)| skew.assumed).collect();
         self.asks_for(&assumed)
+            .or_else(|| is_partial.then(|| self.undecided("cli.check.partial")))
             .or_else(|| (report.keys.skipped_keys > 0).then(|| self.undecided("cli.check.rejectedKeys")))
             .or_else(|| scenario.has_rejected_rows().then(|| self.undecided("cli.check.rejectedRows")))
     }
@@ -213,7 +216,7 @@ fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, Skew)> {
         all.extend(
             topics
                 .filter(|topic| selected.topic.is_empty() || topic.name == selected.topic)
-                .filter_map(|topic| Some((topic.name, Skew::observed(topic.skew?)))),
+                .filter_map(|topic| Some((topic.name.clone(), Skew::of_output(&topic)?))),
         );
     }
     if all.is_empty() && !scenario.rows.is_empty() {

@@ -4,6 +4,8 @@ use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
+use copartition::builder::Defaults;
+use copartition::redis::hashed_part;
 use copartition::report::Origin;
 use copartition::say::Voice;
 use copartition::scenario::{Join, Panel, TopicId};
@@ -115,7 +117,10 @@ pub(super) fn redis_request(args: &args::Redis) -> Result<Request> {
             }
         }
         (Some(tag), Some(_)) => return Err(request.words.with("cli.familyAndPart", &[("given", tag)], 1).into()),
-        (Some("none"), None) => request.set_flag("--tag", "redis.tags", Some("off")),
+        (Some("none"), None) => {
+            request.set_flag("--tag", "redis.tags", Some("off"));
+            request.removes_tags = true;
+        }
         (part, None) => {
             request.set_flag("--tag", "redis.tags", Some("on"));
             request.set_flag("--tag", "redis.part", part);
@@ -167,6 +172,11 @@ fn require_input(request: &mut Request, message: &str) -> Result {
     Ok(())
 }
 
+fn has_hash_tags(request: &Request) -> bool {
+    let (scenario, _) = request.builder.finish(Defaults::Assumed);
+    scenario.rows.rows().filter_map(|(key, _)| key).any(|key| hashed_part(key).len() < key.len())
+}
+
 fn respond(mut request: Request, common: &Common, max_skew: Option<f64>, on: Option<&On>) -> Result<ExitCode> {
     let page = common.open.then(|| open::page(common.page.as_deref(), &request.words)).transpose()?;
     // It is not read unasked, since a script's own stdin may be a pipe that never ends.
@@ -174,6 +184,10 @@ fn respond(mut request: Request, common: &Common, max_skew: Option<f64>, on: Opt
         terminal::note(&request.words.text("cli.stdinIgnored"));
     }
     let files = Files::read(&mut request, &common.reading)?;
+    if request.removes_tags && has_hash_tags(&request) {
+        // Without a part, `off` only declines the suggested tags.
+        request.set_default("redis.part", "tag");
+    }
     let checks = Checks { expect: common.expect, max_skew };
     let mut answer = Answer::new(request, files, &common.reading, &common.output, checks)?;
     if let Some(message) = hints::missing(&answer.request, &answer.report) {

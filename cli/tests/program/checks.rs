@@ -1,5 +1,6 @@
 //! A check passes only on values that were given, and on input that was read whole.
 
+use std::fmt::Write;
 use std::fs;
 
 use copartition::rng::SplitMix64;
@@ -126,6 +127,12 @@ fn configuration_files_are_one_per_topic() {
         ("crc32", "partitioner=consistent_random\nqueue.buffering.max.ms=5".into()),
         ("java", format!("key.serializer={serializer}.StringSerializer\nacks=all")),
         ("long", format!("key.serializer={serializer}.LongSerializer\nacks=all")),
+        ("avro", "key.serializer=io.confluent.kafka.serializers.KafkaAvroSerializer".into()),
+        ("own", "key.serializer=com.example.TenantSerializer".into()),
+        ("utf16", format!("key.serializer={serializer}.StringSerializer\nkey.serializer.encoding=UTF-16")),
+        ("latin", format!("key.serializer={serializer}.StringSerializer\nserializer.encoding=ISO-8859-1")),
+        ("values", format!("key.serializer={serializer}.StringSerializer\nvalue.serializer.encoding=UTF-16")),
+        ("custom", format!("key.serializer={serializer}.StringSerializer\npartitioner.class=com.example.ByTenant")),
         ("unknown", "acks=all".into()),
         ("group", "partition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor".into()),
     ] {
@@ -137,6 +144,15 @@ fn configuration_files_are_one_per_topic() {
         ("crc32 crc32", 0),
         ("java java", 0),
         ("java long", 1),
+        ("java avro", 2),
+        ("avro java", 2),
+        ("java own", 2),
+        ("own java", 2),
+        ("java own b.format=text --b-client java", 0),
+        ("java utf16", 1),
+        ("java latin", 2),
+        ("java values", 0),
+        ("java custom", 2),
         ("java", 2),
         ("java unknown", 2),
         ("unknown java", 2),
@@ -147,6 +163,74 @@ fn configuration_files_are_one_per_topic() {
         let args = format!("{files} --a 12 --b 12 --expect aligned");
         let ended = finish(command(&args).current_dir(folder.path()), None);
         assert_eq!(ended.status, status, "{files}: {}", ended.said);
+    }
+}
+
+/// A description of a group whose consumers have one partition each, with these end offsets and lags.
+fn group(name: &str, partitions: &[(u64, u64)]) -> String {
+    let mut text = String::from("GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n");
+    for (at, (end, lag)) in partitions.iter().enumerate() {
+        writeln!(text, "{name} {name}-in {at} {} {end} {lag} c{at}-1 /10.0.0.{at} c{at}", end - lag).unwrap();
+    }
+    text + "\n"
+}
+
+#[test]
+fn cluster_output_passes_only_if_all_of_it_does() {
+    let [calm, reset] = [0, 89_900].map(|lag| group("billing", &[(90_000, lag); 3]));
+    let lagging = group("billing", &[(90_000, 40); 3]);
+    let two_groups = lagging.clone() + &group("audit", &[(90_000, 2), (90_000, 2), (9_000_000, 2)]);
+    let recording = |command: &str| {
+        let reads = (0..400).map(|id| format!("\"GET\" \"session:{id}\"")).chain([command.into()]);
+        reads.map(|command| format!("1790000000.000001 [0 10.0.0.7:5001] {command}\n")).collect::<Vec<_>>().concat()
+    };
+    for (args, output, status, said) in [
+        ("--expect ok", lagging.clone(), 0, ""),
+        ("--expect ok", lagging + &group("audit", &[(90_000, 2); 3]), 0, ""),
+        ("--expect ok", two_groups.clone(), 2, "The group audit has a problem"),
+        ("--expect ok observed.group=billing", two_groups, 0, ""),
+        ("--expect ok", reset.clone() + &calm, 0, ""),
+        ("--expect ok", calm + &reset, 2, "order of the snapshots"),
+        ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:2:9002\n".into(), 0, ""),
+        ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:3:9002\n".into(), 2, "omits some partitions"),
+        // Partition 3 may be as large as partition 2.
+        ("--max-skew 2.5", "t:0:10\nt:1:10\nt:2:9000\nt:4:10\n".into(), 2, "omits some partitions"),
+        ("--max-skew 1.5", "t:0:10\nt:1:10\nt:2:9000\nt:4:10\n".into(), 1, ""),
+        ("redis --expect ok --keys", recording(r#""MGET" "{a}1" "{a}2""#), 0, ""),
+        ("redis --expect ok --keys", recording(r#""RENAME" "cart:1" "user:1""#), 1, "would fail with CROSSSLOT"),
+    ] {
+        let ended = run(&format!("{args} -"), Some(output.as_bytes()));
+        assert!(ended.status == status && ended.said.contains(said), "{args}: {} {}", ended.status, ended.said);
+    }
+}
+
+#[test]
+fn a_join_fails_if_some_of_its_sampled_keys_differ_in_case() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |name: &str, spell: fn(usize) -> String| {
+        let keys: Vec<_> = (0..600).map(spell).collect();
+        let partitions = run("key -p 12 --client java", Some(keys.join("\n").as_bytes())).out;
+        let rows = keys.iter().zip(partitions.lines()).map(|(key, line)| {
+            format!("{}\t{key}\t{}\t1\t1790000000000\n", key.len(), line.split_whitespace().last().unwrap())
+        });
+        fs::write(folder.path().join(name), rows.collect::<Vec<_>>().concat()).unwrap();
+    };
+    write("lower", |id| format!("acct-{id}"));
+    write("half", |id| format!("{}-{id}", ["acct", "ACCT"][id % 2]));
+    // These ids tell upper and lower case apart.
+    write("mixed", |id| format!("{}{}", ["aB", "Ab"][id % 2], id / 2));
+    for (files, status) in [("lower lower", 0), ("lower half", 1), ("half lower", 1), ("mixed mixed", 0)] {
+        let args = format!("{files} --a 12 --b 12 --expect aligned");
+        let ended = finish(command(&args).current_dir(folder.path()), None);
+        assert_eq!(ended.status, status, "{files}: {}", ended.said);
+    }
+}
+
+#[test]
+fn tag_none_removes_every_hash_tag() {
+    for keys in ["{cart}:42\n{cart}:43\nuser:42\nuser:43", "{cart}:42\ncart:43\nuser:42\nuser:43"] {
+        let csv = run("redis --keys - --tag none --csv", Some(keys.as_bytes())).out;
+        assert!(csv.contains("{cart}:42,cart:42,15749"), "{csv}");
     }
 }
 

@@ -78,6 +78,9 @@ pub struct ObservedTopic {
     /// The snapshots of `lag_before` and of `lag`.
     #[serde(skip)]
     pub(super) snapshots: [Snapshot; 2],
+    /// Whether only its higher lag put the last snapshot before the previous one. An offset reset looks the same.
+    #[serde(skip)]
+    pub(crate) is_reordered: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -174,6 +177,7 @@ impl ObservedTopic {
             let grew = pairs.iter().flatten().any(|(old, new)| new > old);
             let shrank = pairs.iter().flatten().any(|(old, new)| new < old);
             (is_older, is_comparable) = (!grew && (shrank || self.precedes(&lag, time)), !(grew && shrank));
+            self.is_reordered = is_older && !shrank && time.zip(self.snapshots[1].time).is_none();
             // Offsets that are all zero are the earliest ones, not an earlier snapshot.
             let has_records = Stats::of(&ends).total > 0 && Stats::of(&self.records).total > 0;
             self.recent.clear();

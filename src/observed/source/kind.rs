@@ -264,6 +264,8 @@ choice! {
 impl Note {
     /// The notes that leave the partitioner of a configuration unknown.
     pub(crate) const UNREAD: [Self; 2] = [Self::UnreadPartitioning, Self::ConfigLimit];
+    /// The notes that leave the key bytes of a configuration unknown.
+    pub(crate) const UNKNOWN_BYTES: [Self; 3] = [Self::KeyConverter, Self::SchemaSerializer, Self::CustomSerializer];
 
     /// Whether it qualifies the diagnosis. The other notes are evidence for a finding.
     pub(crate) const fn is_caveat(self) -> bool {

@@ -24,7 +24,7 @@ use crate::{
     tone::Tone,
 };
 
-mod caveats;
+pub(in crate::say) mod caveats;
 mod details;
 mod findings;
 mod labels;

@@ -7,7 +7,7 @@ use alloc::{string::String, vec::Vec};
 use super::PanelText;
 use crate::{
     report::{dependency::counts_differ, panel},
-    say::{SaidFix, Sentence, Text, Voice, headline, pair, question},
+    say::{SaidFix, Sentence, Text, Voice, conditional::why_format_matters, headline, pair, question},
     scenario::Setting,
 };
 
@@ -49,10 +49,7 @@ pub(super) fn ask_for_settings(voice: &Voice) -> Sentence {
             Sentence::new(Text::join([voice.message("own.known.counts"), question]), voice.message("own.why.clients"))
         }
         Some(Setting::Schema(_)) => Sentence::new(question, voice.message("own.why.schemas")),
-        Some(Setting::Format(topic)) if report.has_key_converter(*topic) => {
-            Sentence::new(question, voice.message("observed.caveat.key-converter"))
-        }
-        Some(Setting::Format(_)) => Sentence::new(question, voice.message("own.why.formats")),
+        Some(Setting::Format(topic)) => Sentence::new(question, why_format_matters(voice, *topic)),
         _ => Sentence::new(question, Text::default()),
     }
 }

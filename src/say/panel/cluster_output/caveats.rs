@@ -45,7 +45,7 @@ pub(super) fn text(voice: &Voice, diagnosis: &Diagnosis, caveat: &Caveat) -> Opt
 }
 
 /// The message id of a parser note; `None` for one that is not a [caveat](Note::is_caveat).
-const fn note_message(note: Note) -> Option<&'static str> {
+pub(in crate::say) const fn note_message(note: Note) -> Option<&'static str> {
     Some(match note {
         Note::Example => "observed.caveat.example",
         Note::SkippedLines => "observed.caveat.skipped",
