@@ -129,7 +129,7 @@ test('a presenter and six phones go through the 20-minute lesson', async ({ room
   // A second class starts empty, and the first one's phones are locked out.
   const second = await room.slide('v1:lesson=partitions&lesson.guess=0&view=present');
   await confirm(second, 'New room');
-  await expect(count(second)).toContainText('0 of 0 sent a key');
+  await expect(count(second)).toHaveText('0 joined');
   await expect(late.locator('.room-notice')).toContainText('This room has a new join key');
   await expect(votes(second)).toHaveCount(0);
   await expect(slide.getByRole('button', { name: 'Resume' })).toBeVisible();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { optionCount, outcomeOf } from '../../www/lesson/navigation.js';
+import { optionCount, outcomeOf, showsJoin } from '../../www/lesson/navigation.js';
 import { ASKING, START } from '../../www/lesson/place.js';
 import { messageOf, offersWayBack } from '../../www/room/attendee-state.js';
 import { pageOf } from '../../www/room/pages.js';
@@ -224,7 +224,7 @@ class Class {
 
   /** The same slide's tab and phones go on to a new room, or to a new class. */
   startClean() {
-    this.#present((tab) => tab.navigate({ type: 'go', to: START }));
+    this.#present((tab) => showsJoin(tab.lesson) || tab.navigate({ type: 'toggleJoin' }));
     this.#wakeAll();
     const isUsed = noticeOf(this.slide.state).offers.includes('newRoom');
     if (isUsed && this.random.below(2)) this.slide.dispatch({ type: 'newRoom', id: `room ${this.room.tick()}` });
@@ -234,9 +234,10 @@ class Class {
       this.slide.load();
     }
     this.room.settle();
-    const { keys, questions } = this.room.server.forPresenter(0).room;
+    const { keys, questions, page, startedAt } = this.room.server.forPresenter(0).room;
     const answers = Object.values(questions).flatMap(({ votes, solved }) => [...Object.keys(votes), ...solved]);
     assert.deepEqual([keys, answers], [[], []], 'it starts empty');
+    assert.deepEqual([page.place.step, page.place.page, startedAt], [1, 'start', null], 'it starts at the start');
     for (const all of [this.#questions, this.#tallies, this.#hidden]) all.clear();
     this.count('classes', isUsed);
   }

@@ -1,6 +1,7 @@
 // What the presenter's slide does next: a pure function of its state and an event.
 // The slide owns the room: it publishes its page, and restores the room to a restarted server.
 
+import { START } from '../lesson/place.js';
 import { isEqual, without } from './equal.js';
 import { targetOf } from './pages.js';
 import { emptyRoom } from './rules.js';
@@ -13,6 +14,7 @@ import { emptyRoom } from './rules.js';
 /**
  * @typedef {object} State
  * @property {Saved} saved
+ * @property {string} lessonRoom the id of the room that the lesson's state belongs to
  * @property {View | null} view
  * @property {Snapshot | null} snapshot `null` without a connection
  * @property {'new' | 'owner' | 'outsider'} role an outsider has seen another tab's room, and leaves a restarted server to that tab
@@ -31,13 +33,14 @@ import { emptyRoom } from './rules.js';
  * @property {State} state
  * @property {Action[]} actions
  * @property {import('./protocol.js').Command[]} commands the notes view's, to be carried out in order
- * @property {import('../lesson/navigation.js').Target | null} follow the page of a room that is resumed
+ * @property {import('../lesson/navigation.js').Target | null} follow the page of a room that the tab has taken over, or the start for a new one
  * @property {'page' | 'counts' | null} render a new page would restart a replay, so most changes render only the counts
  */
 
 /** @param {Saved | null} saved @param {string} token @param {string} id a random one, for the tab and its first room @returns {State} */
 export const initial = (saved, token, id) => ({
   saved: saved?.token === token ? saved : { token, room: emptyRoom(id, id), hiding: [] },
+  lessonRoom: saved?.room.id ?? id,
   view: null,
   snapshot: null,
   role: 'new',
@@ -50,12 +53,16 @@ export const initial = (saved, token, id) => ({
 /** @param {State} state @param {Event} event @returns {Result} */
 export function update(state, event) {
   const moved = transition(state, event);
-  const follow = resumedPage(state, moved);
+  const { room } = moved.saved;
+  const isOtherRoom = moved.role === 'owner' && room.id !== state.lessonRoom;
+  const isResumed = moved.role === 'owner' && state.role === 'outsider';
+  const follow = isOtherRoom || isResumed ? pageIn(room) : null;
   // The page that this tab has shown so far must not reach the phones.
-  const next = follow ? { ...moved, view: null } : moved;
+  const next = follow ? { ...moved, lessonRoom: room.id, view: null } : moved;
   const wanted = wantedActions(next);
   const changes = (/** @type {(state: State) => unknown} */ part) => !isEqual(part(state), part(next));
-  const isPageOutdated = changes((one) => [one.role, one.joinKey]) || (next.view?.showsKeys && changes(keysOf));
+  const isPageOutdated =
+    follow || changes((one) => [one.role, one.joinKey]) || (next.view?.showsKeys && changes(keysOf));
   const areCountsOutdated = event.type === 'rendered' || changes((one) => [one.saved, one.present]);
   return {
     state: { ...next, sent: wanted },
@@ -87,9 +94,9 @@ export function noticeOf({ refusal, role, snapshot, view, saved: { room } }) {
   return isUsed ? { message: 'isUsed', offers: ['newRoom'] } : { message: '', offers: [] };
 }
 
-/** @param {State} state @param {State} next */
-function resumedPage({ role }, { role: nextRole, saved: { room } }) {
-  if (role !== 'outsider' || nextRole !== 'owner' || !room.page) return null;
+/** A room that has shown no page is at the lesson's start. @param {Room} room @returns {import('../lesson/navigation.js').Target} */
+function pageIn(room) {
+  if (!room.page) return { place: START, scenario: 'v1:', question: '' };
   const target = targetOf(room.page, 0);
   return { ...target, place: { ...target.place, ...room.notes?.source } };
 }
