@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 
 import { newSecrets } from '../../workshop/secrets.mjs';
-import { confirm, count, each, enter, next, pair, press, scan, shows, test, vote } from './room.mjs';
+import { SHORT, confirm, count, each, enter, next, pair, press, scan, shows, test, vote } from './room.mjs';
 import { axe, expect, sideways } from './support.mjs';
 
 test('a phone joins by the QR code or by typing the key, and shares no key', async ({ room }) => {
@@ -60,7 +60,7 @@ test('the notes of an own lesson reach the notes view, and no attendee', async (
   expect([...replies, phone.url()].filter((text) => text.includes('outage'))).toEqual([]);
 });
 
-/** A class in which one phone has voted and sent a name, and the notes view is paired. */
+/** A class in which one phone has voted and sent a name, the presenter has sent and typed keys, and the notes view is paired. */
 async function holdClass(room) {
   await room.start();
   const [slide, phone, notes] = await Promise.all([room.slide(), room.device('/join'), room.device('/notes')]);
@@ -70,6 +70,10 @@ async function holdClass(room) {
   await next(slide);
   await enter(phone, 'maple');
   await expect(notes.locator('main')).toContainText('maple');
+  await press(slide, 'Send TLKM');
+  await enter(slide, 'Priya');
+  await shows([slide], 'Priya');
+  await slide.getByLabel('Your name').fill('Priya R');
   return { slide, phone, notes };
 }
 
@@ -85,6 +89,9 @@ async function expectCleanStart(room, { slide, phone, notes }) {
   await vote(phone, 2);
   await next(slide);
   await shows([slide], '0 of 1 sent a key');
+  await expect(slide.locator('.record')).toHaveText(Array(3).fill('BBCA'));
+  await expect(slide.getByLabel('Your name')).toHaveValue('');
+  expect(await slide.evaluate(() => location.href + JSON.stringify(sessionStorage))).not.toMatch(/Priya|maple/);
   await notes.goto(room.address(`/notes?key=${room.server.access.secrets.key}`));
   await expect(notes.getByLabel('The code in the terminal')).toBeVisible();
 }
@@ -94,6 +101,7 @@ test('a new class starts clean, also in the same tab', async ({ room }) => {
   await room.stop();
   await room.start(undefined, newSecrets());
   await expect(devices.slide.locator('.room-notice')).toContainText('This address is not the presenter’s');
+  await expect(count(devices.slide)).toHaveText('0 joined');
   await devices.slide.goto(room.presenter());
   await expectCleanStart(room, devices);
 });
@@ -110,4 +118,30 @@ test('the join slide of a used room offers a new one, and asks first', async ({ 
   await expect(slide.locator('.address')).not.toContainText(key);
   await slide.reload();
   await expectCleanStart(room, devices);
+});
+
+test('a new room after the recap has none of the presenter’s guesses and tries', async ({ room }) => {
+  const devices = await holdClass(room);
+  const { slide } = devices;
+  await next(slide, 3);
+  await slide.keyboard.press('2');
+  await shows([slide], 'Your guess');
+  await next(slide, 2);
+  await enter(slide, 'Priya');
+  await shows([slide], 'Priya');
+  await slide.evaluate((link) => (location.hash = link), `${SHORT}&lesson.step=13`);
+  await shows([slide], 'Lesson complete');
+  await slide.keyboard.press('q');
+  await confirm(slide, 'New room');
+  await expectCleanStart(room, devices);
+
+  await slide.evaluate((link) => (location.hash = link), `${SHORT}&lesson.step=13`);
+  await slide
+    .locator('.end li button')
+    .nth(1)
+    .evaluate((rule) => rule.click());
+  await expect(slide.locator('[data-correct]')).toBeVisible();
+  await expect(slide.locator('.floor')).not.toContainText('Your guess');
+  await next(slide, 2);
+  await expect(slide.getByLabel('Type a key')).toHaveValue(/^(?!Priya)/);
 });

@@ -206,6 +206,7 @@ class SlideTab extends Tab {
     const result = slide.update(this.state, event);
     this.state = result.state;
     this.outbox.push(...result.actions);
+    if (result.forgets) this.navigate({ type: 'forget' });
     if (result.follow) this.navigate({ type: 'follow', target: result.follow });
     this.needsRender ||= result.render === 'page';
     for (const type of result.commands) {

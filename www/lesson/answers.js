@@ -77,6 +77,10 @@ export class OwnAnswers {
     this.#store(Object.fromEntries(Object.entries(this.answers).filter(([id]) => !questions.includes(id))));
   }
 
+  clearAll() {
+    this.#store({});
+  }
+
   /** @param {Answers} answers */
   #store(answers) {
     this.answers = answers;

@@ -133,6 +133,14 @@ export class Lesson {
       this.dispatch({ type: 'guess', option, isLive: Boolean(this.roomPart?.isLive) });
   }
 
+  /** Discards all that was guessed, tried or typed in any lesson. The place stays. */
+  forget() {
+    for (const answers of this.#ownAnswers) answers.clearAll();
+    this.#attempts = new Attempts(this);
+    this.stage.forget();
+    this.dispatch({ type: 'forget' });
+  }
+
   /** Leaves the lesson, for the scenario below it. */
   close() {
     this.#context.navigate(null);

@@ -38,7 +38,7 @@ import { keepsTries } from './task.js';
  *   | {type: 'guess', option: number, isLive: boolean} | {type: 'jump', step: number} | {type: 'follow', target: Target}
  *   | {type: 'go', to: Partial<Place>} | {type: 'tab', change: number, page: string}
  *   | {type: 'set', index: number, value: string} | {type: 'try', scenario: string} | {type: 'write', own: string}
- *   | {type: 'present' | 'blank', isOn: boolean} | {type: 'nextStep' | 'startOver' | 'puzzles' | 'toggleJoin'}} Event
+ *   | {type: 'present' | 'blank', isOn: boolean} | {type: 'nextStep' | 'startOver' | 'forget' | 'puzzles' | 'toggleJoin'}} Event
  */
 /** `field` is for `cp-change`: changes of one field in quick succession make one history entry. @typedef {{place: Place, scenario: string, field: string, movesFocus: boolean}} Move */
 /** @typedef {{state: State, move?: Move}} Result */
@@ -103,6 +103,8 @@ export function update(state, event) {
       return { state: { ...state, isBlank: event.isOn } };
     case 'startOver':
       return restart({ ...state, work: {} });
+    case 'forget':
+      return { state: { ...initial(state.isPage), place, course: state.course, engine: state.engine, step, shown } };
     case 'puzzles':
       return go(state, {
         ...(place.lesson !== PUZZLES && { lesson: PUZZLES }),

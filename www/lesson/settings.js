@@ -149,6 +149,12 @@ export class Settings {
     }
   }
 
+  /** Removes the controls, and their drafts too. */
+  forget() {
+    this.clear();
+    this.#drafts.clear();
+  }
+
   clear() {
     this.#listeners.abort();
     this.#signature = '';

@@ -110,6 +110,11 @@ export class Stage {
     this.#removeFigure();
   }
 
+  /** Discards what was typed. */
+  forget() {
+    this.#settings.forget();
+  }
+
   #removeFigure() {
     this.#figure?.remove();
     this.#figure = null;

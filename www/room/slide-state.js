@@ -33,13 +33,20 @@ import { emptyRoom } from './rules.js';
  * @property {State} state
  * @property {Action[]} actions
  * @property {import('./protocol.js').Command[]} commands the notes view's, to be carried out in order
+ * @property {boolean} forgets whether the lesson's state is that of another room, and must be discarded
  * @property {import('../lesson/navigation.js').Target | null} follow the page of a room that the tab has taken over, or the start for a new one
  * @property {'page' | 'counts' | null} render a new page would restart a replay, so most changes render only the counts
  */
 
+/** The codes of a refused poll. The token is an earlier class's, and no server accepts it again. */
+const CLASS_ENDED = ['no-key', 'forbidden'];
+
+/** @param {string} token @param {string} id of the room @param {string} tab @returns {Saved} */
+const emptySaved = (token, id, tab) => ({ token, room: emptyRoom(id, tab), hiding: [] });
+
 /** @param {Saved | null} saved @param {string} token @param {string} id a random one, for the tab and its first room @returns {State} */
 export const initial = (saved, token, id) => ({
-  saved: saved?.token === token ? saved : { token, room: emptyRoom(id, id), hiding: [] },
+  saved: saved?.token === token ? saved : emptySaved(token, id, id),
   lessonRoom: saved?.room.id ?? id,
   view: null,
   snapshot: null,
@@ -54,9 +61,9 @@ export const initial = (saved, token, id) => ({
 export function update(state, event) {
   const moved = transition(state, event);
   const { room } = moved.saved;
-  const isOtherRoom = moved.role === 'owner' && room.id !== state.lessonRoom;
+  const forgets = moved.role !== 'outsider' && room.id !== state.lessonRoom;
   const isResumed = moved.role === 'owner' && state.role === 'outsider';
-  const follow = isOtherRoom || isResumed ? pageIn(room) : null;
+  const follow = forgets || isResumed ? pageIn(room) : null;
   // The page that this tab has shown so far must not reach the phones.
   const next = follow ? { ...moved, lessonRoom: room.id, view: null } : moved;
   const wanted = wantedActions(next);
@@ -68,6 +75,7 @@ export function update(state, event) {
     state: { ...next, sent: wanted },
     actions: [...without(wanted, next.sent), ...requestedActions(next, event)],
     commands: newCommands(state, next),
+    forgets,
     follow,
     render: isPageOutdated ? 'page' : areCountsOutdated ? 'counts' : null,
   };
@@ -106,8 +114,11 @@ function transition(state, event) {
   switch (event.type) {
     case 'snapshot':
       return withSnapshot(state, event.snapshot);
-    case 'disconnected':
-      return { ...state, snapshot: null, refusal: event.code };
+    case 'disconnected': {
+      const { token, room } = state.saved;
+      const ended = CLASS_ENDED.includes(event.code) && { saved: emptySaved(token, 'ended', room.tab), present: 0 };
+      return { ...state, ...ended, snapshot: null, refusal: event.code };
+    }
     case 'refused':
       return { ...state, refusal: event.code };
     case 'lost':
@@ -129,8 +140,7 @@ function withSnapshot(state, snapshot) {
   const isSameRoom = state.snapshot?.epoch === epoch && state.snapshot.room?.id === room?.id;
   const next = { ...state, snapshot, present, joinKey, refusal: '', sent: isSameRoom ? state.sent : [] };
   if (!room) return { ...next, role: state.role === 'outsider' ? 'outsider' : 'owner' };
-  if (room.tab !== own.tab)
-    return { ...next, role: 'outsider', saved: { token, room: emptyRoom(own.tab, own.tab), hiding: [] } };
+  if (room.tab !== own.tab) return { ...next, role: 'outsider', saved: emptySaved(token, own.tab, own.tab) };
   return {
     ...next,
     role: 'owner',

@@ -39,11 +39,12 @@ export class Slide {
 
   /** @param {import('./slide-state.js').Event} event */
   #dispatch(event) {
-    const { state, actions, commands, follow, render } = update(this.#state, event);
+    const { state, actions, commands, forgets, follow, render } = update(this.#state, event);
     if (!isEqual(state.saved, this.#state.saved)) store('sessionStorage', 'slide', state.saved);
     this.#state = state;
     for (const action of actions) this.#connection.send(action);
     for (const command of commands) this.#commands = this.#commands.then(() => this.#obey(command));
+    if (forgets) this.#lesson.forget();
     if (follow) this.#lesson.dispatch({ type: 'follow', target: follow });
     if (render === 'page') this.#lesson.show();
     if (render === 'counts') showCounts(this.#lesson, state);
