@@ -65,8 +65,8 @@ test('equal names are one key, a click hides a name, and a closed vote says so',
   await expect(count(slide)).toContainText('“This room” needs 3 more names.');
   await slide.keyboard.press('n');
   await shows([slide, phones[0]], 'rude');
-  await slide.getByText('rude').click();
-  await each([slide, phones[0]], (page) => expect(page.locator('.queues')).not.toContainText('rude'));
+  await slide.locator('.queues').getByText('rude').click();
+  await each([slide, phones[0]], (page) => expect(page.locator('.floor')).not.toContainText('rude'));
   await expect(count(slide)).toContainText('“This room” needs 4 more names.');
 
   await slide.keyboard.press('PageUp');
@@ -77,6 +77,25 @@ test('equal names are one key, a click hides a name, and a closed vote says so',
   await expect(late.locator('.outcome h2:not(.held)')).toBeVisible();
   await slide.keyboard.press('Shift+R');
   await expect(count(slide)).toHaveText('0 of 4 have voted');
+});
+
+test('the newest record is last in its queue, and has the highlight and the caption', async ({ room }) => {
+  await room.start();
+  const slide = await room.slide(`${SHORT}&lesson.guess=0`);
+  const phone = await room.device('/join');
+  const newest = (page) => page.locator('.queues [data-newest] .record');
+  await expect(phone.locator('.room-notice')).toContainText('This room gets');
+  await enter(phone, 'Ingrid');
+  await slide.keyboard.press('n');
+  await shows([slide], 'The record of Ingrid');
+  for (const page of [slide, phone]) {
+    await press(page, 'Send TLKM');
+    await expect(newest(page)).toHaveText(['Ingrid', 'TLKM']);
+    await shows([page], 'The record of TLKM is in partition 5.');
+    await press(page, 'Send BBCA');
+    await expect(newest(page)).toHaveText(Array(4).fill('BBCA'));
+    await shows([page], 'The 4 records of BBCA');
+  }
 });
 
 test('text that is typed into a puzzle is no shortcut', async ({ room }) => {

@@ -12,7 +12,7 @@
  * @property {(shown: Evaluated, engine: import('./states.js').Engine, render: (shown: Evaluated) => Parts) => Parts} adapt renders a question's page with what the room adds
  * @property {() => void} rendered
  * @property {(option: number) => boolean} [takesGuess] whether it has taken a guess as a vote
- * @property {(key: string) => boolean} [takesKey] whether it has taken a key as the attendee's name
+ * @property {(key: string) => boolean} [takesKey] whether it has taken a key as a record or as the attendee's name
  */
 
 export {};

@@ -1,6 +1,7 @@
 // What an attendee's phone does next: a pure function of its state and an event.
 
 import { answerTo, withAnswer, withProgress } from '../lesson/answers.js';
+import { isLocal, onlyNames, withNames, withSent } from './arrivals.js';
 import { isEqual, without } from './equal.js';
 import { targetOf } from './pages.js';
 import { flawOf } from './rules.js';
@@ -17,6 +18,7 @@ import { flawOf } from './rules.js';
  * @property {Saved} saved
  * @property {View | null} view
  * @property {Snapshot | null} presented the latest snapshot that had a page
+ * @property {import('./arrivals.js').Arrival[]} arrivals they have others' names, and so are never stored
  * @property {boolean} isLive whether that is still current
  * @property {string} asked the latest question that the presenter opened, with its room and round
  * @property {Spot | null} anchor where a phone that follows belongs
@@ -28,7 +30,7 @@ import { flawOf } from './rules.js';
 /**
  * @typedef {{type: 'snapshot', snapshot: Snapshot} | {type: 'disconnected' | 'refused', code: string} | {type: 'lost', action: Action}
  *   | {type: 'rendered', view: View} | {type: 'guess', option: number} | {type: 'name', name: string} | {type: 'rejoin'}
- *   | {type: 'stored', saved: Saved}} Event `stored` comes from another tab of the same browser.
+ *   | {type: 'send', key: string} | {type: 'stored', saved: Saved}} Event `stored` comes from another tab of the same browser.
  */
 /** @typedef {import('../lesson/navigation.js').Target} Target */
 /** @typedef {{state: State, actions: Action[], follow: Target | null, needsRender: boolean}} Result */
@@ -38,6 +40,7 @@ export const initial = (saved) => ({
   saved: saved ?? { room: '', name: '', answers: {} },
   view: null,
   presented: null,
+  arrivals: [],
   isLive: false,
   asked: '',
   anchor: null,
@@ -49,7 +52,8 @@ export const initial = (saved) => ({
 
 /** @param {State} state @param {Event} event @returns {Result} */
 export function update(state, event) {
-  const { follows = false, ...next } = transition(state, event);
+  const { follows = false, ...moved } = transition(state, event);
+  const next = { ...moved, arrivals: arrivalsOf(moved, state) };
   const wanted = wantedActions(next);
   const page = follows ? next.presented?.page : null;
   const follow = page ? targetOf(page, answerTo(next.saved.answers, page.question).option) : null;
@@ -83,6 +87,29 @@ export function messageOf({ message, isLive, presented, view, saved }) {
   return isAsked && view?.page.question === question && answerTo(saved.answers, question).isSeen ? 'seen' : message;
 }
 
+/** The names and the phone's own records, oldest first. @param {State} state @returns {import('./keys.js').Received[]} */
+export const recordsOf = (state) =>
+  onlyNames(state.arrivals, namesOf(state)).map((one) => ({ key: one.key, isName: !isLocal(one), isShown: true }));
+
+/** The names that the presenter's page shows, and the phone's own. A phone knows no senders, so it numbers equal names. @param {State} state */
+function namesOf({ presented, saved: { name } }) {
+  const shown = presented?.keys ?? [];
+  const names = name && !shown.includes(name) ? [...shown, name] : shown;
+  return names.map((key, index) => ({
+    key,
+    sender: String(names.slice(0, index).filter((one) => one === key).length),
+  }));
+}
+
+/** While the presenter shows no names, they keep their positions. @param {State} state @param {State} before */
+function arrivalsOf(state, before) {
+  const [{ arrivals, presented }, names] = [state, namesOf(state)];
+  if (presented?.room !== before.presented?.room) return names;
+  const hasAllNames = Boolean(presented?.keys.length);
+  const isRenamed = state.saved.name !== before.saved.name;
+  return withNames(hasAllNames || isRenamed ? onlyNames(arrivals, names) : arrivals, names);
+}
+
 /** @param {Page} page @returns {Spot} */
 const spotOf = ({ place, isRevealed }) => ({ ...place, isRevealed });
 
@@ -92,6 +119,7 @@ const displayed = (state) => ({
   live: state.isLive && {
     keys: state.presented?.keys,
     name: state.saved.name,
+    records: recordsOf(state),
     ballot: state.view && ballotAt(state, state.view.page),
   },
 });
@@ -115,6 +143,8 @@ function transition(state, event) {
       const message = flawOf(event.name);
       return { ...state, message, saved: message ? state.saved : { ...state.saved, name: event.name } };
     }
+    case 'send':
+      return { ...state, arrivals: withSent(state.arrivals, event.key) };
     case 'rejoin': {
       const page = state.presented?.page;
       return page ? { ...state, anchor: spotOf(page), follows: true } : state;

@@ -1,7 +1,7 @@
 // An attendee's phone: connects `attendee-state.js` to the lesson, the server and the browser's storage.
 
 import { el, sign } from '../ui/dom.js';
-import { answersOf, ballotAt, initial, messageOf, offersWayBack, update } from './attendee-state.js';
+import { answersOf, ballotAt, initial, messageOf, offersWayBack, recordsOf, update } from './attendee-state.js';
 import { Connection, randomId } from './connection.js';
 import { isEqual } from './equal.js';
 import { LESSON, roomStates, withRecords } from './keys.js';
@@ -51,13 +51,8 @@ export class Attendee {
     return answersOf(this.#state);
   }
 
-  /** The names that the presenter's page shows. */
-  get #keys() {
-    return this.#state.presented?.keys ?? [];
-  }
-
   get moreStates() {
-    return roomStates(this.#keys, this.#state.saved.name);
+    return roomStates(this.#state.presented?.keys ?? [], this.#state.saved.name);
   }
 
   get #ballot() {
@@ -74,12 +69,12 @@ export class Attendee {
     return this.#ballot !== null;
   }
 
-  /** A name goes to the room, and never into the link. @param {string} name */
-  takesKey(name) {
+  /** A name goes to the room, and a ready key stays on the phone. Neither goes into the link. @param {string} key */
+  takesKey(key) {
     const { shown, step } = this.#lesson.state;
-    const isReadyKey = shown?.records && [shown.records.own, step?.sends].includes(name);
-    if (!this.isLive || !pageOf(this.#lesson.state).showsKeys || isReadyKey) return false;
-    this.#dispatch({ type: 'name', name });
+    const isReadyKey = shown?.records && [shown.records.own, step?.sends].includes(key);
+    if (!this.isLive || !pageOf(this.#lesson.state).showsKeys) return false;
+    this.#dispatch(isReadyKey ? { type: 'send', key } : { type: 'name', name: key });
     return true;
   }
 
@@ -95,9 +90,7 @@ export class Attendee {
     }
     const { place } = this.#lesson.state;
     if (!this.isLive || place.lesson !== LESSON) return render(shown);
-    const names = name && !this.#keys.includes(name) ? [...this.#keys, name] : this.#keys;
-    const keys = names.map((one) => ({ name: one, isShown: true }));
-    const { records, ...others } = withRecords(shown, keys, engine);
+    const { records, ...others } = withRecords(shown, recordsOf(this.#state), engine);
     const parts = render({ ...others, records: records && { ...records, lead: words.text('askName') } });
     if (name || !place.page.startsWith('room')) return parts;
     const setting = { name: 'send', fields: [], control: /** @type {const} */ ('key') };

@@ -14,29 +14,32 @@ export const LESSON = 'partitions';
 /** By scenario and key. @type {Map<string, number | null | undefined>} */
 const partitions = new Map();
 
+/** A record of the queues. `isName` if an attendee sent it to the room. @typedef {{key: string, isName: boolean, isShown: boolean, device?: string}} Received */
+
 /**
- * Adds the room's records to the queues.
- * @param {import('../lesson/states.js').Evaluated} shown
- * @param {{name: string, isShown: boolean, device?: string}[]} keys oldest first @param {Engine} engine
+ * Adds a tab's records to the queues. The caption is about the newest, or counts the names if that one is hidden.
+ * @param {import('../lesson/states.js').Evaluated} shown @param {Received[]} received oldest first @param {Engine} engine
  * @returns {import('../lesson/states.js').Evaluated}
  */
-export function withRecords(shown, keys, { evaluate, words }) {
-  if (!shown.records || keys.length === 0) return shown;
-  const placed = keys.map(({ name, isShown, device }) => {
-    const link = `${shown.answer.link}&${linkField('yours', name)}`;
+export function withRecords(shown, received, { evaluate, words }) {
+  if (!shown.records || received.length === 0) return shown;
+  const placed = received.map(({ key, isShown, device }) => {
+    const link = `${shown.answer.link}&${linkField('yours', key)}`;
     if (!partitions.has(link)) partitions.set(link, evaluate(link).yours?.a);
-    return { partition: partitions.get(link), record: { key: isShown ? name : null, device } };
+    return { partition: partitions.get(link), record: { key: isShown ? key : null, device } };
   });
   const queues = shown.records.queues.map((own, number) => [
     ...own,
     ...placed.filter(({ partition }) => partition === number).map(({ record }) => record),
   ]);
-  const [{ partition, record }, n] = [placed[placed.length - 1], new Set(keys.map(({ name }) => name)).size];
-  const sentence =
-    keys.length === 1 && record.key
-      ? words.text('lesson.sent', { n, key: record.key, partition: String(partition) }, n)
-      : roomWords(words.lang).text('queues', { n }, n);
-  shown.answer.headline = [sentence];
+  const { partition, record } = placed[placed.length - 1];
+  const n = queues.flat().filter(({ key }) => key === record.key).length;
+  const names = new Set(received.flatMap(({ key, isName }) => (isName ? [key] : []))).size;
+  shown.answer.headline = [
+    record.key === null
+      ? roomWords(words.lang).text('queues', { n: names }, names)
+      : words.text('lesson.sent', { n, key: record.key, partition: String(partition) }, n),
+  ];
   return { ...shown, records: { ...shown.records, queues, newest: partition ?? null } };
 }
 

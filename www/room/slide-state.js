@@ -2,6 +2,7 @@
 // The slide owns the room: it publishes its page, and restores the room to a restarted server.
 
 import { START } from '../lesson/place.js';
+import { onlyNames, withNames, withSent } from './arrivals.js';
 import { isEqual, without } from './equal.js';
 import { targetOf } from './pages.js';
 import { emptyRoom } from './rules.js';
@@ -9,7 +10,7 @@ import { emptyRoom } from './rules.js';
 /** @typedef {import('./protocol.js').PresenterSnapshot} Snapshot */
 /** @typedef {import('./protocol.js').PresenterAction} Action */
 /** @typedef {import('./protocol.js').Room} Room */
-/** What survives a reload: the class's token, the room as last seen, and the devices that the server has yet to hide. @typedef {{token: string, room: Room, hiding: string[]}} Saved */
+/** What survives a reload: the class's token, the room as last seen, the devices that the server has yet to hide, and the order of the records. @typedef {{token: string, room: Room, hiding: string[], arrivals: import('./arrivals.js').Arrival[]}} Saved */
 /** What the slide has rendered. @typedef {{page: import('./protocol.js').Page, notes: import('./protocol.js').Notes, showsKeys: boolean, showsJoin: boolean}} View */
 /**
  * @typedef {object} State
@@ -26,7 +27,7 @@ import { emptyRoom } from './rules.js';
 /**
  * @typedef {{type: 'snapshot', snapshot: Snapshot} | {type: 'disconnected' | 'refused', code: string} | {type: 'lost', action: Action}
  *   | {type: 'rendered', view: View} | {type: 'hide', device: string} | {type: 'newRoom', id: string}
- *   | {type: 'resume' | 'toggleNames' | 'reset'}} Event
+ *   | {type: 'send', key: string} | {type: 'resume' | 'toggleNames' | 'reset'}} Event
  */
 /**
  * @typedef {object} Result
@@ -42,11 +43,11 @@ import { emptyRoom } from './rules.js';
 const CLASS_ENDED = ['no-key', 'forbidden'];
 
 /** @param {string} token @param {string} id of the room @param {string} tab @returns {Saved} */
-const emptySaved = (token, id, tab) => ({ token, room: emptyRoom(id, tab), hiding: [] });
+const emptySaved = (token, id, tab) => ({ token, room: emptyRoom(id, tab), hiding: [], arrivals: [] });
 
 /** @param {Saved | null} saved @param {string} token @param {string} id a random one, for the tab and its first room @returns {State} */
 export const initial = (saved, token, id) => ({
-  saved: saved?.token === token ? saved : emptySaved(token, id, id),
+  saved: { ...emptySaved(token, id, id), ...(saved?.token === token && saved) },
   lessonRoom: saved?.room.id ?? id,
   view: null,
   snapshot: null,
@@ -69,7 +70,7 @@ export function update(state, event) {
   const wanted = wantedActions(next);
   const changes = (/** @type {(state: State) => unknown} */ part) => !isEqual(part(state), part(next));
   const isPageOutdated =
-    follow || changes((one) => [one.role, one.joinKey]) || (next.view?.showsKeys && changes(keysOf));
+    follow || changes((one) => [one.role, one.joinKey]) || (next.view?.showsKeys && changes(recordsOf));
   const areCountsOutdated = event.type === 'rendered' || changes((one) => [one.saved, one.present]);
   return {
     state: { ...next, sent: wanted },
@@ -91,14 +92,24 @@ export const keysOf = ({ saved: { room, hiding } }) =>
     return { device, name, isHidden, isShown: room.showsNames && !isHidden };
   });
 
+/** The names and the presenter's records, oldest first. @param {State} state @returns {import('./keys.js').Received[]} */
+export function recordsOf(state) {
+  const shown = new Set(keysOf(state).flatMap(({ device, isShown }) => (isShown ? [device] : [])));
+  return state.saved.arrivals.map(({ key, sender }) =>
+    sender === undefined
+      ? { key, isName: false, isShown: true }
+      : { key, isName: true, isShown: shown.has(sender), device: sender },
+  );
+}
+
 /** The line above the slide, and its buttons. @param {State} state @returns {{message: string, offers: ('resume' | 'newRoom')[]}} */
-export function noticeOf({ refusal, role, snapshot, view, saved: { room } }) {
+export function noticeOf({ refusal, role, snapshot, view, saved: { room, arrivals } }) {
   // The token would have passed the gate, so it is an earlier class's.
   if (refusal) return { message: refusal === 'no-key' ? 'forbidden' : refusal, offers: [] };
   if (role === 'outsider') return { message: 'hasRoom', offers: ['resume', 'newRoom'] };
   if (snapshot?.isFull) return { message: 'isFull', offers: ['newRoom'] };
   const hasAnswers = Object.values(room.questions).some(({ votes }) => Object.keys(votes).length > 0);
-  const isUsed = view?.showsJoin && (hasAnswers || room.keys.length > 0);
+  const isUsed = view?.showsJoin && (hasAnswers || arrivals.length > 0);
   return isUsed ? { message: 'isUsed', offers: ['newRoom'] } : { message: '', offers: [] };
 }
 
@@ -125,6 +136,8 @@ function transition(state, event) {
       return { ...state, sent: without(state.sent, [event.action]) };
     case 'rendered':
       return { ...state, view: event.view };
+    case 'send':
+      return { ...state, saved: { ...state.saved, arrivals: withSent(state.saved.arrivals, event.key) } };
     case 'hide': {
       const hiding = without([...new Set([...state.saved.hiding, event.device])], state.saved.room.hidden);
       return { ...state, saved: { ...state.saved, hiding } };
@@ -136,16 +149,15 @@ function transition(state, event) {
 
 /** @param {State} state @param {Snapshot} snapshot @returns {State} */
 function withSnapshot(state, snapshot) {
-  const [{ room, epoch, present, joinKey }, { token, room: own, hiding }] = [snapshot, state.saved];
+  const [{ room, epoch, present, joinKey }, { token, room: own }] = [snapshot, state.saved];
   const isSameRoom = state.snapshot?.epoch === epoch && state.snapshot.room?.id === room?.id;
   const next = { ...state, snapshot, present, joinKey, refusal: '', sent: isSameRoom ? state.sent : [] };
   if (!room) return { ...next, role: state.role === 'outsider' ? 'outsider' : 'owner' };
   if (room.tab !== own.tab) return { ...next, role: 'outsider', saved: emptySaved(token, own.tab, own.tab) };
-  return {
-    ...next,
-    role: 'owner',
-    saved: { token, room, hiding: room.id === own.id ? without(hiding, room.hidden) : [] },
-  };
+  const kept = room.id === own.id ? state.saved : emptySaved(token, room.id, room.tab);
+  const names = room.keys.map(([sender, key]) => ({ key, sender }));
+  const arrivals = withNames(onlyNames(kept.arrivals, names), names);
+  return { ...next, role: 'owner', saved: { token, room, hiding: without(kept.hiding, room.hidden), arrivals } };
 }
 
 /** What the server lacks. These are sent until a snapshot has them. @param {State} state @returns {Action[]} */

@@ -9,7 +9,7 @@ import { LESSON, roomStates, withRecords } from './keys.js';
 import { slideView } from './pages.js';
 import { TOKEN_HEADER } from './rules.js';
 import { showCounts } from './slide-counts.js';
-import { holdsRoom, initial, keysOf, noticeOf, update } from './slide-state.js';
+import { holdsRoom, initial, keysOf, noticeOf, recordsOf, update } from './slide-state.js';
 import { store, stored } from './storage.js';
 import { roomWords } from './words.js';
 
@@ -100,9 +100,19 @@ export class Slide {
     this.#dispatch(device ? { type: 'hide', device } : { type: 'toggleNames' });
   }
 
+  /** A record stays with the room, and never goes into the link. @param {string} key */
+  takesKey(key) {
+    const { shown, place } = this.#lesson.state;
+    if (!this.isLive || !shown?.records || place.lesson !== LESSON) return false;
+    this.#dispatch({ type: 'send', key });
+    return true;
+  }
+
   /** @type {RoomPart['adapt']} */
   adapt(shown, engine, render) {
-    return render(this.#lesson.state.place.lesson === LESSON ? withRecords(shown, keysOf(this.#state), engine) : shown);
+    return render(
+      this.#lesson.state.place.lesson === LESSON ? withRecords(shown, recordsOf(this.#state), engine) : shown,
+    );
   }
 
   rendered() {
