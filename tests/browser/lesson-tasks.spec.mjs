@@ -177,3 +177,17 @@ test('a lowered count gets its sentence, and a refused one moves no control', as
   await expect(page.getByText('Enter 8 to 16.')).toBeVisible();
   expect(await more.boundingBox()).toEqual(box);
 });
+
+test('the worksheet has each introduction’s title, and each task’s condition and choices', async ({ page }) => {
+  await page.goto('/#v1:lesson=partitions&lesson.steps=1,3,4,7,12');
+  await expect(page.locator('.intro')).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(page.locator('.worksheet > ol > li')).toHaveText([
+    /^Your app sends stock pricesIt is a producer/,
+    /^Each notification needs a price.*Any word can be a key/,
+    /Now you cannot recreate a topic.*Make all keys match.market-updatesnotifications/,
+    /^A shop with one big city.*must stay in sequence.*key:cityorder idcustomer/,
+    /^The same puzzle in Redis.*a part in braces.*{app}{market}{BBCA}/,
+  ]);
+});

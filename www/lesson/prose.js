@@ -9,6 +9,9 @@ export const marked = (text) =>
     return part.startsWith('`') ? el('code', {}, part.slice(1, -1)) : el('b', {}, part.slice(2, -2));
   });
 
+/** One for each line. @param {string} text */
+export const paragraphs = (text) => text.split('\n').map((line) => el('p', {}, ...marked(line)));
+
 /** A page's text; a why or a fix after its name. @param {import('./states.js').State} state @param {import('../base/words.js').Words} words */
 export const explanation = ({ page, text }, words) =>
   page === 'why' || page === 'fix' ? [el('b', {}, words.text(`lesson.${page}`)), ' ', ...marked(text)] : marked(text);

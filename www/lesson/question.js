@@ -5,7 +5,7 @@ import { el, sign } from '../ui/dom.js';
 import { nodes } from '../ui/said.js';
 import { button } from './button.js';
 import { followedRecords } from './followed.js';
-import { explanation, marked } from './prose.js';
+import { explanation, marked, paragraphs } from './prose.js';
 import { nextOnPath } from './states.js';
 
 /** @typedef {import('./states.js').Evaluated & {words: import('../base/words.js').Words, isFirst: boolean, isLast: boolean, isSlide: boolean, sends?: string}} Now */
@@ -88,10 +88,9 @@ function sender({ records, sends = '', words }) {
 /** @param {Now['intros'][number]} intro @param {Now} now @returns {import('./stage.js').Parts} */
 function introduction(intro, { intros, isFirst, words }) {
   const title = el('h2', { tabindex: -1 }, intro.title || words.text('lesson.intro'));
-  const paragraphs = intro.text.split('\n').map((line) => el('p', {}, ...marked(line)));
   const next = intro === intros.at(-1) ? (isFirst ? 'lesson.firstQuestion' : 'lesson.toQuestion') : 'lesson.advance';
   return {
-    prompt: [el('div', { class: 'ask intro' }, title, ...paragraphs)],
+    prompt: [el('div', { class: 'ask intro' }, title, ...paragraphs(intro.text))],
     outcome: [],
     controls: [],
     navigation: [backButton(words.text('lesson.back'), isFirst && intro === intros[0]), mainButton(words.text(next))],

@@ -1,7 +1,7 @@
 // A lesson on paper: a worksheet without answers, a page of rules, and speaker notes with the answers.
 
 import { el } from '../ui/dom.js';
-import { explanation, marked } from './prose.js';
+import { explanation, marked, paragraphs } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('./states.js').Evaluated & {solution: string, chart: HTMLElement, code: SVGElement | null}} Printed */
@@ -20,14 +20,32 @@ export function sheet(title, steps, words) {
 /** @param {Printed} step @param {Words} words */
 function exercise({ intros, lead, question, choices, task, chart, code }, words) {
   const texts = [
-    ...intros.map(({ text }) => el('p', {}, ...marked(text))),
+    ...intros.flatMap(({ title, text }) => [title ? el('h3', {}, title) : '', ...paragraphs(text)]),
     el('p', {}, lead),
     el('h3', {}, question),
-    el('ul', {}, ...choices.map(({ text }) => el('li', {}, text))),
+    checkboxes(choices.map(({ text }) => text)),
     el('p', { class: 'blank' }, words.text('lesson.is')),
-    task ? el('p', { class: 'blank' }, task.question) : '',
   ];
-  return el('li', {}, el('div', {}, ...texts), chart, code ?? '');
+  return el('li', {}, el('div', {}, ...texts), chart, code ?? '', task ? printedTask(task, words) : '');
+}
+
+/** @param {string[]} options */
+const checkboxes = (options) => el('ul', {}, ...options.map((text) => el('li', {}, text)));
+
+/** Its condition and question, and each setting's options or else a blank. @param {import('./task.js').Task} task @param {Words} words */
+function printedTask({ lead, question, settings, labels, nameOf }, words) {
+  const blank = (/** @type {string} */ label) =>
+    el('p', { class: 'blank' }, settings.length > 1 ? label : words.text('lesson.is'));
+  const fields = settings.flatMap(({ of }, index) =>
+    of ? [el('p', {}, `${labels[index]}:`), checkboxes(of.map(nameOf))] : [blank(labels[index])],
+  );
+  return el(
+    'div',
+    { class: 'exercise-task' },
+    lead ? el('p', {}, ...marked(lead)) : '',
+    el('h3', {}, question),
+    el('div', { class: 'exercise-fields' }, ...fields),
+  );
 }
 
 /** @param {Printed} step @param {Words} words */
