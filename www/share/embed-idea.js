@@ -31,6 +31,9 @@ const distinct = (values) => [...new Set(values)];
 const isAboutSlots = ({ settings, trace }) =>
   settings.panel === 'redis' || (settings.panel === 'trace' && trace?.view === 'slot');
 
+/** The ID of the topic that Plan sizes as a new one, if any. @param {Report} report */
+export const newTopicOf = ({ settings, plan }) => (settings.panel === 'plan' && plan && !plan.current ? plan.of : null);
+
 /** Topic B's fields that differ from topic A's. @param {Report} report */
 function differingFields({ settings: { a, b, topics } }) {
   if (topics === 1) return [];
@@ -78,6 +81,8 @@ export function controlChoices(report) {
   const { panel } = report.settings;
   const others = offeredFields(report).filter((field) => {
     if (panel === 'load') return field.startsWith(report.load.of);
+    // A new topic has no partition count yet.
+    if (field === newTopicOf(report)) return false;
     return panel !== 'trace' || !isAboutSlots(report);
   });
   return effectiveFields([...leadingFields(report), ...others, 'none'], report);
