@@ -31,6 +31,26 @@ test('a site that strips HTML gets an image of the card with its alt text', asyn
   await axe(page);
 });
 
+test("an image shows the page's scenario, whatever the hidden rows of the form have", async ({ page }) => {
+  const dialog = await choose(page, 'v1:topics=1&a=12&rows=&rate=9000&capacity=1400&members=5&panel=lag', /^WordPress/);
+  const click = (name) => dialog.getByRole('button', { name }).click();
+  const image = dialog.locator('.embed-image img');
+  const alt = await image.getAttribute('alt');
+  for (const edit of [
+    () => dialog.getByRole('radio', { name: /^Rate/ }).check(),
+    () => dialog.getByRole('textbox', { name: 'Values' }).fill('3000, 4000'),
+    () => dialog.getByRole('textbox', { name: 'Values' }).fill('3000, x'),
+    () => click('Playground'),
+  ]) {
+    await click(/^HTML/);
+    await edit();
+    await click(/^WordPress/);
+    await click('Copy alt text');
+    await expect(dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(alt);
+    await expect(dialog.getByLabel('Title')).toBeVisible();
+  }
+});
+
 test('MDX gets the snippet as one expression', async ({ page }) => {
   const dialog = await choose(page, '', /^MDX/);
   await dialog.getByRole('button', { name: 'Copy MDX' }).click();

@@ -19,6 +19,10 @@ const SEPARATOR = /[\s,|=]/;
 const stateField = (field, value) =>
   linkField(field, field.endsWith('.key') ? value.replaceAll('+', BETWEEN_NAMES) : value);
 
+/** @param {import('./share.js').Sharing} stage @param {import('../base/engine.js').Report} report */
+export const offeredControls = (stage, report) =>
+  controlChoices(report).filter((field) => field !== 'redis.tags' || stage.peek(report.link).canTag);
+
 export class OneControl {
   #stage;
   #now;
@@ -45,7 +49,7 @@ export class OneControl {
     const { report, words } = now;
     const isComparing = report.settings.panel === 'load' && report.settings.candidates && !report.observed?.shown;
     this.#readColumns = isComparing ? stage.columnReader() : null;
-    const offered = controlChoices(report).filter((field) => field !== 'redis.tags' || stage.peek(report.link).canTag);
+    const offered = offeredControls(stage, report);
     // It is not preselected, since it publishes further columns.
     if (this.#readColumns) offered.splice(1, 0, `${report.load.of}.key`);
     // Several controls stay together, as one choice.

@@ -31,6 +31,8 @@ export class EmbedDialog {
   #issue = el('p', { class: 'issue', role: 'alert' });
   /** The form's latest figure. @type {Promise<unknown> | null} */
   #choosing = null;
+  /** Reads the form again, once there is one. @type {(() => unknown) | null} */
+  #change = null;
   #closed = new AbortController();
 
   /** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
@@ -105,6 +107,7 @@ export class EmbedDialog {
     };
     const form = embedForm(this.#stage, this.#code.shown, this.#kept, offered, change, this.#closed.signal);
     this.#form.replaceChildren(form.title, el('div', { class: 'embed-sized' }, ...form.rows));
+    this.#change = change;
     return change();
   }
 
@@ -132,7 +135,7 @@ export class EmbedDialog {
     const embed = await choosing;
     if (this.#choosing !== choosing || this.#closed.signal.aborted) return;
     setText(this.#issue, typeof embed === 'string' ? embed : '');
-    if (typeof embed === 'string') return this.#actions.clearResult();
+    if (typeof embed === 'string') return this.#actions.update();
     const [code, preview] = [this.#code, this.#preview];
     code.attributes = embed.attributes;
     code.scenario = this.#confirm(embed);
@@ -168,7 +171,8 @@ export class EmbedDialog {
     const setPlace = (/** @type {string} */ place) => {
       this.#kept.place = place;
       hugoHint.hidden = place !== 'html';
-      this.#actions.update();
+      if (this.#change) this.#change();
+      else this.#actions.update();
     };
     setPlace(this.#kept.place);
     return el(

@@ -5,8 +5,8 @@ import { basicFields, formOf, offeredFields } from '../base/form.js';
 import { settingOf } from '../base/settings.js';
 import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
-import { OneControl, withOptions } from './embed-control.js';
-import { controlChoices, playgroundEmbed } from './embed-idea.js';
+import { OneControl, offeredControls, withOptions } from './embed-control.js';
+import { captionedEmbed, controlChoices, playgroundEmbed } from './embed-idea.js';
 
 /** About two lines on a phone. */
 const MAX_TITLE_LENGTH = 80;
@@ -92,6 +92,16 @@ function ofChartedTopic({ peek }, now, pasted) {
 }
 
 /**
+ * An image shows the page's scenario, and states the value of its preselected control.
+ * @param {import('./share.js').Sharing} stage @param {Shown} now @param {Choices} choices @returns {Embed}
+ */
+function imageEmbed(stage, now, choices) {
+  const basis = ofChartedTopic(stage, now, null);
+  const [control] = offeredControls(stage, basis.report);
+  return { ...captionedEmbed(control, basis.report, choices), basis };
+}
+
+/**
  * The form's rows, and its figure or the message about what prevents it. It starts as the figure that was pasted or last chosen.
  * @param {import('./share.js').Sharing} stage @param {Shown} now @param {import('./embed-choices.js').EmbedChoices} kept @param {Choices} choices @param {() => void} onChange @param {AbortSignal} signal
  */
@@ -126,15 +136,17 @@ export function embedForm(stage, now, kept, choices, onChange, signal) {
     typeof embed === 'string' || heading.value.trim() === ''
       ? embed
       : { ...embed, attributes: { ...embed.attributes, heading: heading.value.trim() } };
+  const isImage = () => kept.place === 'images';
   /** @returns {Promise<Embed | string>} */
   async function chosen() {
-    if (size === 'captioned') {
-      const embed = titled(await one.embed());
+    showRows();
+    if (size === 'captioned' || isImage()) {
+      const embed = await one.embed();
       if (typeof embed !== 'string') validControls = embed.attributes.controls ?? '';
       const { link } = now.report;
       if (isEdited)
         kept.figures.set(panel, { size: 'captioned', controls: validControls, heading: heading.value, link });
-      return embed;
+      return titled(isImage() ? imageEmbed(stage, now, choices) : embed);
     }
     if (size === 'playground') return playgroundEmbed(now.report);
     const controls = several.value();
@@ -143,22 +155,21 @@ export function embedForm(stage, now, kept, choices, onChange, signal) {
     return { attributes: { ...(size === 'compact' && { compact: '' }), ...(!isDefault && { controls }) }, fields: [] };
   }
   const hint = el('p', { class: 'hint' }, now.words.text('embed.playgroundHint'));
-  const showSize = () => {
-    one.element.hidden = title.hidden = size !== 'captioned';
+  const showRows = () => {
+    title.hidden = size !== 'captioned' && !isImage();
+    one.element.hidden = size !== 'captioned';
     several.element.hidden = size === 'captioned' || size === 'playground';
     hint.hidden = size !== 'playground';
   };
   const setSize = (/** @type {string} */ to) => {
     size = kept.size = to;
-    showSize();
     onChange();
   };
-  showSize();
   const sizes = choiceRow(now.words, 'embed.size', offered, size, setSize, signal);
   return {
     title,
     rows: [sizes, hint, one.element, several.element],
     chosen,
-    isPlayground: () => size === 'playground',
+    isPlayground: () => size === 'playground' && !isImage(),
   };
 }
