@@ -47,6 +47,7 @@ test("a new snippet with the author's values pastes back unchanged", async ({ pa
   for (const [values, issue] of [
     ['4, x', '“x” is not a number.'],
     ['4, 0', '0 is below the minimum.'],
+    ['4,500', /^“4,500” can be one number or several/],
     ['1 2 3 4 5 6 7', 'A control can list at most 6 values.'],
   ]) {
     await valuesField(dialog).fill(values);

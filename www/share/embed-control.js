@@ -93,7 +93,7 @@ export class OneControl {
     return this.#pasted?.fields.includes(control) ? [] : listedValues(control, report, this.#choices.maxPartitions);
   }
 
-  /** Shows a control's editor, and returns its values. @param {string} control */
+  /** Shows a control's editor, and returns its values or the message about them. @param {string} control */
   #values(control) {
     const editor =
       this.#editors.get(control) ?? valuesEditor(control, this.#initialValues(control), this.#now, this.#choices);
@@ -114,6 +114,7 @@ export class OneControl {
     const { report, words, labels } = this.#now;
     const control = this.#radios.find(({ checked }) => checked)?.value ?? 'none';
     const values = this.#values(control);
+    if (typeof values === 'string') return values;
     const embedWith = (/** @type {string[]} */ listed) => captionedEmbed(control, report, this.#choices, listed);
     if (control.includes(' ')) {
       const { attributes, fields } = embedWith([]);

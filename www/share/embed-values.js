@@ -5,11 +5,16 @@ import { settingOf } from '../base/settings.js';
 import { freshId } from '../ui/controls.js';
 import { el, exactField } from '../ui/dom.js';
 import { MAX_STATES } from './embed-idea.js';
+import { numbersIn } from './embed-numbers.js';
 
 /** @typedef {import('./share.js').Shown} Shown */
 /** @typedef {import('../base/engine.js').Choices} Choices */
 /** @typedef {{title: string, options: {id: string, text: string}[]}} Group */
-/** `inputs` is empty for a control whose values are fixed. @typedef {{inputs: HTMLElement[], values: () => string[]}} Editor */
+/**
+ * @typedef {object} Editor
+ * @property {HTMLElement[]} inputs empty for a control whose values are fixed
+ * @property {() => string[] | string} values or the message about what cannot be read
+ */
 
 /** @param {string} field @param {Shown} now @param {Choices} choices @returns {Group[]} */
 function groupsOf(field, now, choices) {
@@ -23,9 +28,15 @@ function groupsOf(field, now, choices) {
 
 /** @param {string[]} initial @param {Shown} now @returns {Editor} */
 function numbers(initial, { words }) {
-  const input = exactField('input', { 'aria-label': words.text('embed.values'), value: initial.join(', ') });
-  const plain = (/** @type {string} */ number) => number.replace(/^0+(?=\d)/, '');
-  return { inputs: [input], values: () => (input.value.match(/[^\s,;|]+/g) ?? []).map(plain) };
+  const initialText = initial.join(', ');
+  const input = exactField('input', { 'aria-label': words.text('embed.values'), value: initialText });
+  const values = () => {
+    // These are written as in a link, whatever the language.
+    if (input.value === initialText) return initial;
+    const read = numbersIn(input.value, words.lang);
+    return 'values' in read ? read.values : words.text('embed.ambiguous', { value: read.ambiguous });
+  };
+  return { inputs: [input], values };
 }
 
 /** A menu for each value, and one more to add another. @param {string} field @param {string[]} initial @param {Shown} now @param {Choices} choices @returns {Editor} */
@@ -67,5 +78,9 @@ export function valuesEditor(field, initial, now, choices) {
     ...editor.inputs,
     el('p', { class: 'hint' }, hint),
   );
-  return { element, values: () => [...new Set(editor.values())] };
+  const values = () => {
+    const read = editor.values();
+    return typeof read === 'string' ? read : [...new Set(read)];
+  };
+  return { element, values };
 }
