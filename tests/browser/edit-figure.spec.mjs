@@ -138,7 +138,8 @@ test("a table's candidate keys are the control, as far as they fit in a link", a
   expect(snippet).toMatch(/value="customer_id"[^>]* checked[^]*value="region"/);
   expect(snippet).not.toContain('order-1');
   await dialog.getByLabel('Add hover and animation').check();
-  await expect(act(page, 'copy-element')).toContainText('Copy live figure');
+  await expect(act(page, 'copy-element')).toHaveText('Copy live figure with 597 rows of keys');
+  await expect(dialog).toContainText('a live figure contain 597 rows of keys.');
   const live = await copied(page);
 
   await open(page, '', false);

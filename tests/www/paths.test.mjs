@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { USER_DATA } from '../../www/base/field-table.js';
 import { pickFields } from '../../www/base/fields.js';
 import { Words } from '../../www/base/words.js';
-import { disclosure, settingsLink } from '../../www/share/disclosure.js';
+import { disclosure, settingsLink, withImported } from '../../www/share/disclosure.js';
 import { Page, evaluate, file, presets } from './page.mjs';
 
 const KEYS = ['alice', 'bob', 'carol', 'dave', 'erin'];
@@ -52,6 +52,18 @@ test('Share counts the keys that the link itself has', () => {
   ])
     assert.equal(contents(fields), `The link, the Markdown and the embed code contain ${expected}.`);
   assert.equal(contents('a=7'), '');
+});
+
+test('a button and the line below it have the same count', () => {
+  const words = new Words('en', file('../../www/pkg/en.json'));
+  for (const [fields, count] of [
+    ['columns=city+id&rows=bali+1;bali+2;medan+3', '3 rows of keys'],
+    ['rows=x;y&a.seen=x+0;y+1&b.seen=z+2', '3 keys'],
+  ]) {
+    const link = `v1:imported=keys&${fields}`;
+    assert.equal(withImported('Copy', [link], words), `Copy with ${count}`);
+    assert.ok(disclosure({ report: evaluate('v1:rows=x').report, words, presets }, link).includes(count), fields);
+  }
 });
 
 test('a link of settings has no key in any field, and keeps the names of topics and columns', () => {

@@ -34,41 +34,41 @@ const keysIn = (link) => [
   ...entriesOf(link, (name) => name.endsWith('.seen')).map((record) => record.split('+')[0]),
 ];
 
+/** The number of distinct keys in these links, as a phrase; empty if there are none. @param {string[]} links @param {Shown['words']} words */
+function keyCount(links, words) {
+  const n = new Set(links.flatMap(keysIn)).size;
+  const hasColumns = links.some((link) => pickFields(link, ['columns']).some((field) => field.includes('+')));
+  return n > 0 ? words.text(hasColumns ? 'gives.rows' : 'gives.keyCount', { n }, n) : '';
+}
+
 /**
  * A button's text, with the imported data that it hands on.
  * @param {string} label @param {string[]} links @param {Shown['words']} words
  */
 export function withImported(label, links, words) {
   const marked = links.filter((link) => importedIn(link).length > 0);
-  const n = new Set(marked.filter((link) => importedIn(link).includes('keys')).flatMap(keysIn)).size;
+  const withKeys = marked.filter((link) => importedIn(link).includes('keys'));
   const has = (/** @type {string[]} */ ...names) => marked.some((link) => names.some((name) => valueOf(link, name)));
   const output = has('observed', 'redis.layout') ? 'gives.output' : has('redis.command') && 'gives.commands';
-  const keys = n > 0 ? words.text('gives.keyCount', { n }, n) : has('pin') && !output && words.text('gives.pin');
+  const keys = keyCount(withKeys, words) || (has('pin') && !output && words.text('gives.pin'));
   const parts = [keys, output && words.text(output)].flatMap((part) => part || []);
   return parts.length > 0 ? words.text('share.with', { label, what: words.list(parts) }) : label;
 }
 
-/** @param {Shown} shown */
-function keyCounts({ report, words }) {
-  const keys = new Set(entriesOf(report.link, ['rows', 'shares'])).size;
-  const count = (/** @type {string} */ id, /** @type {number} */ n) => (n > 0 ? [words.text(id, { n }, n)] : []);
-  return [
-    ...count(report.settings.columns.length > 1 ? 'gives.rows' : 'gives.keyCount', keys),
-    ...count('gives.patterns', entriesOf(report.link, ['patterns']).length),
-  ];
-}
-
-/** Says what the link, the Markdown and the embed code contain; empty if nothing is the user's. @param {Shown} shown */
-export function disclosure(shown) {
-  const { report, words, presets } = shown;
-  const counts = keyCounts(shown);
+/**
+ * Says what the link, the Markdown and the embed code contain; empty if nothing is the user's.
+ * @param {Shown} shown @param {string} [link] a figure's, which can have other keys than the page
+ */
+export function disclosure({ report, words, presets }, link = report.link) {
+  const n = entriesOf(link, ['patterns']).length;
+  const counts = [keyCount([link], words), n > 0 ? words.text('gives.patterns', { n }, n) : ''].filter(Boolean);
   const phrases = (/** @type {string} */ kind) => {
     if (counts.length > 0 && kind === 'keys') return counts;
     if (counts.length > 0 && kind === 'samples') return [`${words.text('gives.samples')} (${words.list(counts)})`];
     return [words.text(`gives.${kind}`)];
   };
-  const what = words.list(givenAway(report.link, presets).flatMap(phrases));
-  if (importedIn(report.link).length > 0)
+  const what = words.list(givenAway(link, presets).flatMap(phrases));
+  if (importedIn(link).length > 0)
     return [what && words.text('share.linkContains', { what }), words.text('share.onlyShown')]
       .filter(Boolean)
       .join(' ');

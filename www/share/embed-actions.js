@@ -20,6 +20,7 @@ export class EmbedActions {
   #folderField;
   /** @type {Promise<string> | undefined} */
   #engineWarning;
+  #disclosed = el('p');
   #status = el('p', { role: 'status' });
   #output = el('textarea', { readonly: true, rows: 2, spellcheck: 'false', hidden: true });
   buttons = el('div', { class: 'embed-actions' });
@@ -36,15 +37,14 @@ export class EmbedActions {
     this.#code = code;
     this.#choices = choices;
     this.#saveChart = saveChart;
-    const { words, report } = code.shown;
+    const { words } = code.shown;
     const folders = { usual: code.publicSite ?? NO_SITE, initial: code.folder, offered: choices.offeredFolder };
     this.#folderField = folderField(words, folders, (folder) => {
       choices.folder = folder;
       this.clearResult();
     });
     this.#output.ariaLabel = words.text('share.head.embed');
-    const disclosed = el('p', {}, report.linkComplete ? disclosure(code.shown) : words.text('embed.incomplete'));
-    this.element = el('footer', {}, this.buttons, disclosed, this.#status, this.#output);
+    this.element = el('footer', {}, this.buttons, this.#disclosed, this.#status, this.#output);
   }
 
   /** Shows the actions for where the figure goes. */
@@ -53,6 +53,7 @@ export class EmbedActions {
     this.clearResult();
     this.buttons.dataset.place = place;
     this.image.replaceChildren();
+    setText(this.#disclosed, this.#contents());
     if (place === 'images') this.#showImage();
     else if (place === 'mdx') this.buttons.replaceChildren(...this.#forMdx());
     else this.buttons.replaceChildren(...(place === 'html' ? this.#forHtml() : this.#forIframes()));
@@ -64,6 +65,12 @@ export class EmbedActions {
 
   get #words() {
     return this.#code.shown.words;
+  }
+
+  /** Says what the figure's code contains. */
+  #contents() {
+    const { shown, link } = this.#code;
+    return shown.report.linkComplete ? disclosure(shown, link) : shown.words.text('embed.incomplete');
   }
 
   #forHtml() {
