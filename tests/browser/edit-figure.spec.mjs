@@ -122,7 +122,7 @@ test('one line lists the assumed values of the figure, and the page keeps them',
   expect(await linkOf(page)).toBe(before);
 });
 
-test("a table's candidate keys are the control, as far as they fit in a link", async ({ page }) => {
+test("a table's candidate keys are the control, and only a live figure's must fit in a link", async ({ page }) => {
   const regions = ['north', 'north', 'north', 'south', 'east'];
   const rows = Array.from({ length: 5000 }, (_, n) => `order-${n},customer-${n % 199},${regions[n % 5]}`);
   await open(page, '', false);
@@ -131,7 +131,14 @@ test("a table's candidate keys are the control, as far as they fit in a link", a
   await settled(page);
   const dialog = await embed(page);
   await dialog.getByRole('radio', { name: /^Key column/ }).check();
-  await expect(dialog.getByRole('alert')).toContainText('Remove order_id');
+  const all = await copied(page);
+  expect(all).toMatch(/value="order_id"[^]*value="customer_id"[^>]* checked[^]*value="region"/);
+  expect(all).not.toContain('order-2500');
+  await expect(dialog.locator('.embed-preview [data-control] button')).toHaveCount(3);
+  await dialog.getByLabel('Add hover and animation').check();
+  await expect(dialog.locator('footer').getByRole('alert')).toContainText('Remove order_id');
+  await expect(act(page, 'copy-element')).toHaveCount(0);
+  await dialog.getByLabel('Add hover and animation').uncheck();
   await dialog.getByLabel('Value 1').selectOption('');
   await expect(dialog.getByRole('alert')).toBeEmpty();
   const snippet = await copied(page);

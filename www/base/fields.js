@@ -120,9 +120,12 @@ export function linkField(name, text) {
 }
 
 /** Percent-encodes any text as a field's value. @param {string} text */
-export function encodeValue(text) {
+export const encodeValue = (text) => encodeBytes(bytesOf(text));
+
+/** @param {Uint8Array} bytes */
+export function encodeBytes(bytes) {
   let value = '';
-  for (const byte of bytesOf(text)) {
+  for (const byte of bytes) {
     const character = String.fromCharCode(byte);
     value += /[A-Za-z0-9._~-]/.test(character) ? character : `%${byte.toString(16).padStart(2, '0')}`;
   }

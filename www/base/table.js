@@ -2,6 +2,8 @@
 
 const TABLE = 'CPT1';
 const CANDIDATES = 'CPC1';
+/** The bit that marks a cell's end offset as null. */
+const NULL = 2 ** 31;
 
 /** Whether bytes begin with these letters. @param {Uint8Array} bytes @param {string} letters */
 export const begins = (bytes, letters) => String.fromCharCode(...bytes.subarray(0, letters.length)) === letters;
@@ -29,6 +31,25 @@ export function candidatesIn(bytes) {
   for (let at = 8; at < bytes.length; at += 4 + view.getUint32(at, true))
     tables.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
   return tables;
+}
+
+/** The rows of one table. A null key's cell is `null`. @param {Uint8Array} bytes */
+export function rowsIn(bytes) {
+  const view = new DataView(bytes.buffer, bytes.byteOffset);
+  const word = (/** @type {number} */ at) => view.getUint32(at, true);
+  const [columns, length] = [word(4), word(8)];
+  let weights = 12;
+  for (let column = 0; column < columns; column += 1) weights += 4 + word(weights);
+  const ends = weights + 8 * length;
+  const cells = bytes.subarray(ends + 4 * length * columns);
+  const cell = (/** @type {number} */ index) => {
+    const [start, end] = [index === 0 ? 0 : word(ends + 4 * (index - 1)) % NULL, word(ends + 4 * index)];
+    return end >= NULL ? null : cells.subarray(start, end);
+  };
+  return Array.from({ length }, (_, row) => ({
+    cells: Array.from({ length: columns }, (_, column) => cell(row * columns + column)),
+    weight: Number(view.getBigUint64(weights + 8 * row, true)) / 1000,
+  }));
 }
 
 /** Whether rows come from the file reader, and were not typed. @param {Uint8Array} rows */

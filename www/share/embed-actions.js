@@ -55,6 +55,7 @@ export class EmbedActions {
     this.image.replaceChildren();
     setText(this.#disclosed, this.#contents());
     if (place === 'images') this.#showImage();
+    else if (this.#code.hasData && this.#code.linkIssue) this.buttons.replaceChildren(...this.#refusal());
     else if (place === 'mdx') this.buttons.replaceChildren(...this.#forMdx());
     else this.buttons.replaceChildren(...(place === 'html' ? this.#forHtml() : this.#forIframes()));
   }
@@ -69,23 +70,36 @@ export class EmbedActions {
 
   /** Says what the figure's code contains. */
   #contents() {
-    const { shown, link } = this.#code;
+    const { shown, link, linkIssue } = this.#code;
+    if (linkIssue) return shown.words.text('share.onlyShown');
     return shown.report.linkComplete ? disclosure(shown, link) : shown.words.text('embed.incomplete');
   }
 
-  #forHtml() {
+  /** Replaces the actions whose code would contain too many keys. The author can still return to a snippet. */
+  #refusal() {
+    const issue = el('p', { class: 'issue', role: 'alert' }, this.#code.linkIssue);
+    return this.#choices.place === 'html' ? [this.#loadingOptions(), issue] : [issue];
+  }
+
+  #loadingOptions() {
     const { isLive, needsEngine } = this.#code;
-    const options = [
-      ...(needsEngine ? [] : [this.#checkbox('isLive', 'embed.live')]),
-      ...(isLive ? [this.#checkbox('loadsOnApproach', 'embed.onApproach')] : []),
-    ];
+    return el(
+      'div',
+      { class: 'embed-loading' },
+      needsEngine ? '' : this.#checkbox('isLive', 'embed.live'),
+      isLive ? this.#checkbox('loadsOnApproach', 'embed.onApproach') : '',
+    );
+  }
+
+  #forHtml() {
+    const { isLive } = this.#code;
     const copyOrSave = this.#copyOrSave(isLive ? 'element' : 'snippet', 'copy-element', 'html', () =>
       this.#code.element(),
     );
     const warning =
       isLive && this.#choices.hasOlderFiles ? el('p', { class: 'embed-warning' }, this.#words.text('embed.older')) : '';
     return [
-      el('div', { class: 'embed-loading' }, ...options),
+      this.#loadingOptions(),
       ...(isLive ? [this.#folderField, copyOrSave, ...this.#hosting()] : [copyOrSave]),
       warning,
     ];

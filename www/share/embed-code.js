@@ -38,6 +38,8 @@ export class EmbedCode {
   scenario;
   /** @type {import('./embed-idea.js').Attributes} */
   attributes = {};
+  /** The message if the scenario's keys are too many for code that contains them. */
+  linkIssue = '';
   /** @type {string} */
   theme;
   /** A height that fits the figure at every width, and its height in an article. @type {Promise<{max: number, article: number}>} */

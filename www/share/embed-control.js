@@ -146,8 +146,10 @@ export class OneControl {
     if (names.length < 2) return words.text('embed.tooFewColumns');
     try {
       const table = await columnFields(names, report, embed.fields.includes('topics=1'), read);
-      if (!table) return words.text('embed.tooManyRows', { column: largestColumn(names, report) });
-      return { ...embed, table, states: names.map((name) => linkField('a.key', name)) };
+      const column = largestColumn(names, report);
+      if (!table) return words.text('embed.tableTooLarge', { column });
+      const linkIssue = table.fitsLink ? '' : words.text('embed.tooManyRows', { column });
+      return { ...embed, table: table.fields, linkIssue, states: names.map((name) => linkField('a.key', name)) };
     } catch {
       return words.text('data.failed');
     }

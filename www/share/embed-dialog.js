@@ -138,6 +138,7 @@ export class EmbedDialog {
     if (typeof embed === 'string') return this.#actions.update();
     const [code, preview] = [this.#code, this.#preview];
     code.attributes = embed.attributes;
+    code.linkIssue = embed.linkIssue ?? '';
     code.scenario = this.#confirm(embed);
     this.#actions.buttons.inert = false;
     this.#actions.update();

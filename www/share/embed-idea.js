@@ -13,6 +13,7 @@ import { effectiveFields, offeredFields } from '../base/form.js';
  * @property {import('./share.js').Shown} [basis] that scenario, which is otherwise the page's
  * @property {string[]} [states] the field of each value of the control
  * @property {string[]} [table] replace the scenario's keys
+ * @property {string} [linkIssue] the message if those are too many for code that contains them
  */
 
 /** One client for each common hash: murmur2, CRC32 and FNV-1a. */
