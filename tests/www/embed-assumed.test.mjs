@@ -44,9 +44,5 @@ test('the dialog lists a new topic and assumed rates', () => {
 });
 
 test('a new topic has no control for its partition count', () => {
-  assert.deepEqual(controlChoices(peek(`v1:origin=own&${NEW_TOPIC}&panel=plan`).report), [
-    'members',
-    'a.client',
-    'none',
-  ]);
+  assert.deepEqual(controlChoices(peek(`v1:origin=own&${NEW_TOPIC}&panel=plan`).report), ['members', 'none']);
 });

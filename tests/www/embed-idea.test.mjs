@@ -49,6 +49,20 @@ test("the reader's key joins the control in the author's panel", () => {
   assert.deepEqual(typed('v1:rows=x;a%26b&pin=a%26b&panel=trace').fields, ['yours=a%26b']);
 });
 
+test('the part that a reader groups by becomes the hash tag', () => {
+  const link = 'v1:topics=1&panel=redis&rows=driver:77:profile;driver:77:location;driver:77:earnings';
+  const figure = `${link}&${embedOf(link, 'redis.part').fields.join('&')}`;
+  const slots = reportOf(link).redis.tagging.parts.map(({ id }) =>
+    reportOf(`${figure}&redis.part=${id}`).redis.tagging.rows.flatMap(({ members }) => members.map(({ slot }) => slot)),
+  );
+  assert.equal(new Set(slots.map(String)).size, 3);
+});
+
+test('a scenario without keys has no control for a client', () => {
+  const hasClient = (rows) => controlChoices(reportOf(`v1:topics=1&panel=lag&rows=${rows}`)).includes('a.client');
+  assert.deepEqual(['', 'x'].map(hasClient), [false, true]);
+});
+
 test('only an address that readers can reach is public', () => {
   const hosts = [
     '127.0.0.1',

@@ -6,7 +6,7 @@ import { settingOf } from '../base/settings.js';
 import { Choice } from '../ui/controls.js';
 import { el } from '../ui/dom.js';
 import { OneControl, offeredControls, withOptions } from './embed-control.js';
-import { captionedEmbed, controlChoices, playgroundEmbed } from './embed-idea.js';
+import { captionedEmbed, controlChoices, enablingFields, playgroundEmbed } from './embed-idea.js';
 
 /** About two lines on a phone. */
 const MAX_TITLE_LENGTH = 80;
@@ -97,7 +97,8 @@ function ofChartedTopic({ peek }, now, pasted) {
  */
 function imageEmbed(stage, now, choices) {
   const basis = ofChartedTopic(stage, now, null);
-  const [control] = offeredControls(stage, basis.report);
+  const keepsResult = (/** @type {string} */ field) => enablingFields(field, basis.report).length === 0;
+  const control = offeredControls(stage, basis.report).find(keepsResult) ?? 'none';
   return { ...captionedEmbed(control, basis.report, choices), basis };
 }
 

@@ -84,6 +84,8 @@ export function controlChoices(report) {
     if (panel === 'load') return field.startsWith(report.load.of);
     // A new topic has no partition count yet.
     if (field === newTopicOf(report)) return false;
+    // A client only decides where keys go.
+    if (field.endsWith('.client') && report.keys.distinct === 0) return false;
     return panel !== 'trace' || !isAboutSlots(report);
   });
   return effectiveFields([...leadingFields(report), ...others, 'none'], report);
@@ -130,6 +132,10 @@ function linkFields(report) {
   return isOfFirst && settings.topics > 1 ? ['topics=1'] : [];
 }
 
+/** The link fields without which a control's values would all give the same result. @param {string} control @param {Report} report */
+export const enablingFields = (control, { redis: { tagging } }) =>
+  control === 'redis.part' && tagging && !tagging.isOn ? ['redis.tags=on', linkField(control, tagging.part)] : [];
+
 /** Whether a figure needs the engine: for its player, or for a control that is no choice of a few values. @param {Attributes} attributes @param {Report} report */
 export function needsEngine({ caption, controls }, { settings, redis }) {
   const count = controls?.endsWith('.key')
@@ -150,7 +156,7 @@ export function captionedEmbed(control, report, limits, values = listedValues(co
   const controls = values.length > 1 ? `${control}=${values.join('|')}` : control;
   return {
     attributes: { compact: '', caption: '', legend: '', ...(control !== 'none' && { controls }) },
-    fields: linkFields(report),
+    fields: [...linkFields(report), ...enablingFields(control, report)],
   };
 }
 
