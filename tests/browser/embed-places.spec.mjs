@@ -17,6 +17,7 @@ test('a site that strips HTML gets an image of the card with its alt text', asyn
   const dialog = await choose(page, 'v1:rows=BBCA;%3Cb%3E%26;UNVR', /^WordPress/);
   const alt = /^Partitions of notifications: 8\. Chart: .* of 3 keys/;
   await expect(dialog.getByRole('img', { name: alt })).toBeVisible();
+  await expect(dialog.getByText('To edit the figure later')).toBeHidden();
   const download = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Download PNG' }).click();
   const png = readFileSync(await (await download).path());
@@ -53,6 +54,7 @@ test("an image shows the page's scenario, whatever the hidden rows of the form h
 
 test('MDX gets the snippet as one expression', async ({ page }) => {
   const dialog = await choose(page, '', /^MDX/);
+  await expect(dialog.getByText('To edit the figure later')).toBeVisible();
   await dialog.getByRole('button', { name: 'Copy MDX' }).click();
   await expect(dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
     /^\{\(.*"<div .*<co-partition link=.*cp-card.*"\)\}\n$/,

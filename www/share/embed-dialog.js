@@ -169,9 +169,11 @@ export class EmbedDialog {
   #options() {
     const { words, report } = this.#code.shown;
     const hugoHint = el('p', { class: 'hint' }, words.text('embed.hugo'));
+    const pasteBackHint = el('p', { class: 'hint' }, words.text('embed.pasteBack'));
     const setPlace = (/** @type {string} */ place) => {
       this.#kept.place = place;
       hugoHint.hidden = place !== 'html';
+      pasteBackHint.hidden = place === 'images' || !report.linkComplete;
       if (this.#change) this.#change();
       else this.#actions.update();
     };
@@ -191,7 +193,7 @@ export class EmbedDialog {
       }),
       el('p', { class: 'hint embed-sized' }, words.text('embed.autoHint')),
       this.#actions.image,
-      report.linkComplete ? el('p', { class: 'hint' }, words.text('embed.pasteBack')) : '',
+      pasteBackHint,
     );
   }
 
