@@ -102,9 +102,11 @@ test('early typing reaches no shortcut of the page, and a refused line returns t
 
 test('a static legend tells a hot key from the keys beside it', async ({ page, codes }) => {
   await post(page, codes.load);
-  const opacity = (swatch) =>
-    page.locator(`[data-swatch="${swatch}"]:visible`).evaluate((entry) => getComputedStyle(entry, '::before').opacity);
-  expect([await opacity('hot'), await opacity('other')]).toEqual(['1', '0.35']);
+  const colour = (swatch) =>
+    page
+      .locator(`[data-swatch="${swatch}"]:visible`)
+      .evaluate((entry) => getComputedStyle(entry, '::before').backgroundColor);
+  expect([await colour('hot'), await colour('other')]).toEqual(['rgb(185, 66, 10)', 'rgb(243, 196, 166)']);
 });
 
 for (const presses of [1, 2])
