@@ -254,7 +254,9 @@ fn style(palette: &Palette) -> String {
         let others = format!(".cp-card:has(label:nth-of-type({n}) :checked) figure:not(:nth-of-type({n}))");
         format!("@layer cp-card {{ {others} {{ display: none !important; }} }}\n")
     });
-    one_rule_per_line(include_str!("snippet/card.css")) + &switches.chain(palette.rules()).collect::<String>()
+    // `tests/swatch-styles.mjs` generates the second file from the page's legend symbols.
+    let card = concat!(include_str!("snippet/card.css"), include_str!("snippet/swatches.css"));
+    one_rule_per_line(card) + &switches.chain(palette.rules()).collect::<String>()
 }
 
 fn one_rule_per_line(css: &str) -> String {

@@ -174,9 +174,10 @@ pub fn lint(named: &[&str]) -> Result {
     run(if named.is_empty() { &all } else { named })
 }
 
-/// The tests that have golden files, writing them: the native ones, and the boundary of the build.
+/// The tests that have golden files, writing them: a snippet's swatches, the native ones, and the boundary of the build.
 pub fn bless() -> Result {
     needs::require(&[NODE, WASM_TARGET])?;
+    project::run(command(tools::node()?).args(["--test", "tests/www/swatches.test.mjs"]).env("BLESS", "1"))?;
     project::run(native::with_golden_files().env("BLESS", "1"))?;
     build::site(Build::Quick)?;
     project::run(command(tools::node()?).args(["--test", "tests/wasm/boundary.test.mjs"]).env("BLESS", "1"))
