@@ -51,11 +51,6 @@ pub(super) fn headline(voice: &Voice) -> Sentence {
 /// The lead and the explanation that replace those of the `plain` headline.
 fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) {
     let report = voice.report;
-    let about = |id, topic, share: Option<f64>| {
-        let values =
-            values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
-        load::candidates::under_key_column(voice, voice.message_with(id, &values))
-    };
     let both = |lead, rest| (voice.message(lead), voice.message(rest));
     match reservation {
         Reason::MissingKeys(keys) => {
@@ -85,27 +80,6 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::NoHeadroom => {
             let values = values![share = voice.percent(report.utilization())];
             (voice.message_with("reserved.headroom.lead", &values), Text::join([plain.lead, plain.rest]))
-        }
-        Reason::KeyedByTime(topic) => {
-            let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
-            let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
-            (about("reserved.time.lead", topic, None), voice.message(rest))
-        }
-        Reason::MostlyKeyless(topic) => {
-            let traits = report.load.topic(topic).traits;
-            let has_blank_cells = traits.hashes_empty_key && report.settings.topic(topic).null_share == 0;
-            let rest = load::clustered_null_keys(voice, topic)
-                .unwrap_or_else(|| if has_blank_cells { voice.message("reserved.keyless.rest") } else { plain.lead });
-            (about("reserved.keyless.lead", topic, Some(traits.keyless_share)), rest)
-        }
-        Reason::UnevenPartitions(topic) => {
-            (about("reserved.uneven.lead", topic, report.load.topic(topic).busiest_share), plain.rest)
-        }
-        Reason::UnevenConsumers => {
-            let group = &report.consumers;
-            let values =
-                values![n = group.busiest.unwrap_or(0).to_string(), share = voice.percent(group.busiest_share)];
-            (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
         }
         Reason::SkippedKeys => {
             let rest = if report.answer.is_problem() { voice.message("reserved.skipped.uneven") } else { plain.lead };
@@ -151,6 +125,40 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::AssumedGroup => {
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
             (conditional::under(voice, group, &plain.lead), plain.rest)
+        }
+        _ => explain_load(voice, reservation, plain),
+    }
+}
+
+/// The same for the reasons that concern the spread of the traffic.
+fn explain_load(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) {
+    let report = voice.report;
+    let about = |id, topic, share: Option<f64>| {
+        let values =
+            values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
+        load::candidates::under_key_column(voice, voice.message_with(id, &values))
+    };
+    match reservation {
+        Reason::KeyedByTime(topic) => {
+            let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
+            let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
+            (about("reserved.time.lead", topic, None), voice.message(rest))
+        }
+        Reason::MostlyKeyless(topic) => {
+            let traits = report.load.topic(topic).traits;
+            let has_blank_cells = traits.hashes_empty_key && report.settings.topic(topic).null_share == 0;
+            let rest = load::clustered_null_keys(voice, topic)
+                .unwrap_or_else(|| if has_blank_cells { voice.message("reserved.keyless.rest") } else { plain.lead });
+            (about("reserved.keyless.lead", topic, Some(traits.keyless_share)), rest)
+        }
+        Reason::UnevenPartitions(topic) => {
+            (about("reserved.uneven.lead", topic, report.load.topic(topic).busiest_share), plain.rest)
+        }
+        Reason::UnevenConsumers => {
+            let group = &report.consumers;
+            let values =
+                values![n = group.busiest.unwrap_or(0).to_string(), share = voice.percent(group.busiest_share)];
+            (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
         }
         // The panel's own headline states the others.
         _ => (plain.lead, plain.rest),
@@ -247,6 +255,15 @@ pub(super) fn before_preview(before: &Report, after: &Voice, lead: Text) -> Text
         label = conditional::continued(after, after.message("reserved.noLongerHot"), " ", &label);
     }
     conditional::continued(after, label, ": ", &lead)
+}
+
+fn one_slot_for_all_ids(voice: &Voice) -> Text {
+    match voice.report.redis.tagging.as_ref().and_then(|tagging| tagging.gathered_family()) {
+        None | Some("<id>") => voice.message("reserved.oneSlot.ids"),
+        Some(family) => {
+            voice.message_with("reserved.oneSlot.lead", &values![family = Text::key(&report::label(family.as_bytes()))])
+        }
+    }
 }
 
 #[cfg(all(test, feature = "svg"))]
@@ -402,14 +419,5 @@ mod tests {
         let key = |count: u32| answer(&format!("topics=2&b={count}&join=keyed&rows=BBCA;UNVR&pin=UNVR&panel=mapping"));
         assert!(matches!(key(8), ("luck", text, _) if text.contains("By chance, UNVR goes to partition 3")));
         assert!(matches!(key(6), ("on", text, _) if !text.contains("chance")));
-    }
-}
-
-fn one_slot_for_all_ids(voice: &Voice) -> Text {
-    match voice.report.redis.tagging.as_ref().and_then(|tagging| tagging.gathered_family()) {
-        None | Some("<id>") => voice.message("reserved.oneSlot.ids"),
-        Some(family) => {
-            voice.message_with("reserved.oneSlot.lead", &values![family = Text::key(&report::label(family.as_bytes()))])
-        }
     }
 }
