@@ -68,12 +68,8 @@ pub struct Theme {
     pub on_mid: Rgb,
     /// The colour of text on a background in the success colour, `on`.
     pub text_on_on: Rgb,
-    /// A colour for each of the five keys with the most traffic. The built-in charts do not use them.
-    pub hues: [Rgb; 5],
     /// The colour of narrow load bars, and of the keys that have no segment of their own.
     pub rest: Rgb,
-    /// The colour of text on each of the `hues`, in the same order.
-    pub hue_text: [Rgb; 5],
     /// The colour of text on a `rest` background.
     pub rest_text: Rgb,
 }
@@ -118,15 +114,7 @@ impl Theme {
         on_tint: Rgb::new([0xe1, 0xef, 0xf7]),
         on_mid: Rgb::new([0xa5, 0xcf, 0xe6]),
         text_on_on: WHITE,
-        hues: [
-            Rgb::new([0x45, 0x30, 0x8e]),
-            Rgb::new([0x95, 0x8a, 0x44]),
-            Rgb::new([0x0f, 0x7a, 0x63]),
-            Rgb::new([0x6b, 0x15, 0x40]),
-            Rgb::new([0x3c, 0x53, 0x62]),
-        ],
         rest: Rgb::new([0x84, 0x8c, 0x95]),
-        hue_text: [WHITE, Rgb::new([0x14, 0x17, 0x1a]), WHITE, WHITE, WHITE],
         rest_text: Rgb::new([0x14, 0x17, 0x1a]),
     };
 
@@ -150,15 +138,7 @@ impl Theme {
         on_tint: Rgb::new([0x11, 0x2e, 0x3f]),
         on_mid: Rgb::new([0x1f, 0x5b, 0x7d]),
         text_on_on: Rgb::new([0x04, 0x14, 0x1f]),
-        hues: [
-            Rgb::new([0x8f, 0x80, 0xe0]),
-            Rgb::new([0xe0, 0xd6, 0x84]),
-            Rgb::new([0x63, 0xb0, 0x8e]),
-            Rgb::new([0xd0, 0x7f, 0xb0]),
-            Rgb::new([0x8f, 0xd6, 0xd2]),
-        ],
         rest: Rgb::new([0x6d, 0x76, 0x80]),
-        hue_text: [Rgb::new([0x10, 0x13, 0x16]); 5],
         rest_text: WHITE,
     };
 
@@ -193,17 +173,15 @@ impl Theme {
             on_tint: canvas,
             on_mid: canvas,
             text_on_on: canvas,
-            hues: [text; 5],
             rest: gray,
-            hue_text: [canvas; 5],
             rest_text: canvas,
         }
     }
 
-    /// The colours that the web page's style sheet also defines, as `(name, [red, green, blue])`: all but `hue_text` and `rest_text`.
+    /// The colours that the web page's style sheet also defines, as `(name, [red, green, blue])`: all but `rest_text`.
     /// A name such as `off-tint` is that of the CSS custom property without its `--cp-` prefix.
     #[doc(hidden)]
-    pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 23] {
+    pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 18] {
         [
             ("surface", self.surface.bytes()),
             ("chrome", self.chrome.bytes()),
@@ -222,11 +200,6 @@ impl Theme {
             ("on-tint", self.on_tint.bytes()),
             ("on-mid", self.on_mid.bytes()),
             ("text-on-on", self.text_on_on.bytes()),
-            ("hue0", self.hues[0].bytes()),
-            ("hue1", self.hues[1].bytes()),
-            ("hue2", self.hues[2].bytes()),
-            ("hue3", self.hues[3].bytes()),
-            ("hue4", self.hues[4].bytes()),
             ("rest", self.rest.bytes()),
         ]
     }
