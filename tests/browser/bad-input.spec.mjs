@@ -109,7 +109,7 @@ test("a hundred thousand pasted lines are all routed", { tag: "@full" }, async (
   await typeKeys(page, Array.from({ length: 100_000 }, (_, n) => `user-${n}\t${1 + (n % 7)}`).join("\n"));
   await expect(sentence(page)).toContainText("misses 50.1% of the traffic", { timeout: 15_000 });
   await expect(page.locator(".side .more").filter({ visible: true }).first()).toHaveText("99,000 more");
-  await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*data=100000/);
+  await expect.poll(() => new URL(page.url()).hash).toMatch(/^#v1:origin=own&.*rows=&imported=withheld$/);
   await panel(page, "load");
   const keys = (await table(page, "load")).filter((row) => row.topic === "my-topic").map((row) => Number(row.keys.replace(/,/g, "")));
   expect(keys.reduce((sum, count) => sum + count)).toBe(100_000);

@@ -65,9 +65,8 @@ async function expectSame(page, html, name) {
     .replace(/^With \S+ vs \S+ partitions, a /, "A ")
     .replace(/^Dengan \S+ vs \S+ partition, /, "Jadi ");
   if (figure.reason !== shown.reason) figure.reason = figure.reason.replace(COUNTS, "");
-  // The command line words a resize as a condition, and the page with "would".
-  shown.lead = shown.lead.replace(/^(?:Growing|Shrinking) (to \d+) would move (.*)\.$/, "$1: $2");
-  figure.lead = figure.lead.replace(/^If you go from \d+ partitions (to \d+), (?:then )?(.*) move\.$/, "$1: $2");
+  // The page has the old count in its topic bar.
+  figure.lead = figure.lead.replace(/^(Growing|Shrinking) from \d+ partitions /, "$1 ");
   if (withLongerNames(figure.lead).test(shown.lead)) shown.lead = figure.lead;
   // Below the bars of many keys, the page ends with the partition that it follows, and a figure with all keys.
   const followed = shown.reason.search(/ ?(In|Di) partition \d+ (of|pada) .* (match(es)?|selaras)\.$/);
@@ -91,7 +90,7 @@ const ODD = [
   "v1:rows=",
   "v1:rows=!null,3;a;%22%22,2;%F0%9F%A6%80%20x;%3Cimg%20src=x%3E,1234.5&a.null=20",
   "v1:rows=a-key-that-is-longer-than-a-sentence-takes,5;b,2&pin=a-key-that-is-longer-than-a-sentence-takes&a.name=a-topic-with-a-name-that-is-long",
-  "v1:rows=12;x;13&a.format=int&b.format=schema-registry&b.schema=9&pin=x",
+  "v1:rows=12;x;13&a.format=integer&b.format=schema-registry&b.schema=9&pin=x",
   "v1:a.client=custom&b=6",
   "v1:a.client=librdkafka-random&b.client=sarama-round-robin&members=2&assignor=kafkajs-1.12",
   "v1:b.client=kafkajs-1&b.null=30&members=5&assignor=sarama-roundrobin&steps=join;leave:1",
