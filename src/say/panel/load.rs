@@ -11,7 +11,7 @@ use alloc::{
 use super::{PanelText, partial_sample};
 use crate::{
     report::{
-        Overall, Reason, Report,
+        Overall, Reason,
         kind::SkewKind,
         load::{advice::SkewAdvice, hot::Tone},
     },
