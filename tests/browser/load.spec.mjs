@@ -132,7 +132,7 @@ test("a damaged file is explained, and replaces the keys only with what could be
   await open(page, "v1:panel=load", false);
   for (const [content, note, keys] of [
     ["", /The file is empty/, 10],
-    [Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /The input is binary/, 10],
+    [Buffer.from([0, 1, 2, 0, 0, 255, 10, 0]), /The input is not UTF-8 text/, 10],
     ['{"k":"a"}\n{"k":\n{"k":"b"}\n', /1 row rejected: it is not JSON\. Line 2\./, 2],
   ]) {
     await give(page, "file", content);
