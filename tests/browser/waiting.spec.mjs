@@ -234,7 +234,7 @@ for (const [path, cut, how] of [
         'content-type': isFrame ? 'text/html' : 'application/wasm',
         'content-length': file.length,
       });
-      response.write(file.subarray(0, sent), () => how === 'breaks' && response.socket.end());
+      response.write(file.subarray(0, sent));
       return true;
     };
     const markup = isFrame
@@ -247,6 +247,8 @@ for (const [path, cut, how] of [
     await figure.locator('co-partition').waitFor({ state: 'attached' });
     const line = figure.getByText('The download has stalled.');
     await expect(line).toHaveCount(0);
+    // Not earlier: a browser may discard the bytes that it has not parsed when the connection breaks.
+    if (how === 'breaks') cutOff.socket.end();
     await expect(async () => {
       await page.clock.runFor(16_000);
       await expect(line).toBeInViewport({ timeout: 500 });
