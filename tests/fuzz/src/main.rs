@@ -107,7 +107,7 @@ fn output(bytes: &[u8]) {
 
 fn layouts(bytes: &[u8]) {
     let (cluster, _) = topology::read(bytes);
-    assert_eq!(cluster.owners().len(), 16_384);
-    cluster.unowned();
+    let slot = copartition::redis::slot(bytes);
+    assert_eq!(cluster.owner(slot).is_none(), cluster.unowned().iter().any(|range| range.contains(&slot.get())));
     cluster.owned_twice();
 }
