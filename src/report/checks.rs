@@ -13,7 +13,6 @@ use crate::{
     assignor::Assignor,
     judge::{stats::Stats, topic::Fault},
     observed::diagnose::ObservedTopic,
-    partitioner::{Rule, catalog::resolve},
     scenario::{Setting, TopicId},
 };
 
@@ -46,12 +45,10 @@ impl Skew {
 
 /// Whether a join works.
 pub struct JoinCheck {
-    /// The conditions that fail, whatever the assumed values are.
+    /// The conditions that fail, whatever the assumed values are. A partitioner that is not simulated fails.
     pub failed: Vec<CheckKind>,
     /// The assumed values that could fail it.
     pub assumed: Vec<Setting>,
-    /// Whether it depends on a partitioner that is not simulated.
-    pub is_not_simulated: bool,
     /// Whether sampled records cannot tell.
     pub is_unknown: bool,
     /// Whether both topics have a salt.
@@ -92,9 +89,6 @@ impl Report {
         let required = self.verdict.lights.iter().filter(|check| check.is_required);
         let failing = required.filter(|check| !check.passes && check.id != CheckKind::Consumers);
         let mut failed: Vec<_> = failing.map(|check| check.id).filter(|check| is_decided(*check)).collect();
-        let is_not_simulated =
-            !is_observed && failed.contains(&CheckKind::Partitioner) && self.has_unknown_partitioner();
-        failed.retain(|check| !is_not_simulated || *check != CheckKind::Partitioner);
 
         let topics = dependency::compared_topics(self);
         let settings = [dependency::counts(&topics), dependency::join(self, Policy::Check, &topics, Need::Result)];
@@ -110,11 +104,13 @@ impl Report {
             }
         }
         let is_unknown = self.verdict.id == "undecided";
-        JoinCheck { failed, assumed, is_not_simulated, is_unknown, is_salted: self.has_salted_join() }
+        JoinCheck { failed, assumed, is_unknown, is_salted: self.has_salted_join() }
     }
 
     /// Whether the partitioner of topic A or B is not simulated, so that it may or may not agree with the other.
+    #[cfg(feature = "say")]
     pub(crate) fn has_unknown_partitioner(&self) -> bool {
+        use crate::partitioner::{Rule, catalog::resolve};
         let is_unknown = |topic| {
             resolve(&self.settings.topic(topic).client).is_some_and(|client| matches!(client.rule, Rule::NotComputed))
         };

@@ -146,7 +146,6 @@ impl Checked<'_> {
             return Some(self.undecided("cli.observed.expectClient"));
         }
         self.asks_for(&check.assumed)
-            .or_else(|| check.is_not_simulated.then(|| self.undecided("cli.check.notSimulated")))
             .or_else(|| check.is_unknown.then(|| Undecided(why_unknown(report, words))))
             .or_else(|| check.is_salted.then(|| self.undecided("cli.check.salted")))
     }

@@ -152,7 +152,7 @@ fn configuration_files_are_one_per_topic() {
         ("java utf16", 1),
         ("java latin", 2),
         ("java values", 0),
-        ("java custom", 2),
+        ("java custom", 1),
         ("java", 2),
         ("java unknown", 2),
         ("unknown java", 2),
