@@ -121,7 +121,7 @@ impl Slot {
 /// ```
 #[doc(alias = "keyslot", alias = "keyHashSlot")]
 pub fn slot(key: &[u8]) -> Slot {
-    Slot::of_checksum(crc16(hashed_part(key)))
+    Slot::of_checksum(crc16::sliced(hashed_part(key)))
 }
 
 /// The bytes that determine a key's slot: its hash tag, or the whole key if it has none. Empty only for the empty key.

@@ -3,8 +3,8 @@
 //! A part's *context* is the rest of its shape. `mail` and `video` are names if they share two contexts, as in `queue:…:wait` and
 //! `queue:…:active`.
 
-use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
-use core::{cmp::Reverse, ops::Range};
+use alloc::{rc::Rc, vec, vec::Vec};
+use core::{cmp::Reverse, mem::replace, ops::Range};
 
 use hashbrown::HashTable;
 
@@ -41,10 +41,21 @@ pub(super) struct Templates {
 #[derive(Clone, Copy)]
 struct Site {
     context: u32,
-    word: u32,
-    /// A hash of the shape up to the end of this part.
-    prefix: u64,
+    prefix: u32,
     kind: Kind,
+}
+
+/// The start of some shapes, up to the end of a part.
+#[derive(Default)]
+struct Prefix {
+    /// The last part's index in [`Search::words`].
+    word: u32,
+    length: u32,
+    /// Whether the last part is only an id.
+    is_id: bool,
+    /// The number of prefixes that are one part longer.
+    children: u32,
+    is_name: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -78,21 +89,36 @@ pub(super) struct Names {
 struct Search {
     sites: Vec<Site>,
     of_shape: Vec<Range<usize>>,
-    /// The hash of each context, and its index. With 64 bits, millions of contexts do not collide.
+    prefix_ids: HashTable<(u64, u32)>,
     context_ids: HashTable<(u64, u32)>,
+    /// The first is the empty one.
+    prefixes: Vec<Prefix>,
+    /// The first stands for all in which no other word can occur, since their prefix has one child. Most contexts are like that.
     contexts: Vec<Context>,
     /// Each group's weight is the number of contexts in which the word varies.
     words: Counter,
-    name_prefixes: BTreeSet<u64>,
 }
 
 impl Names {
     pub fn of(rows: &Table, shapes: &Shapes, budget: &Budget) -> Resumable<Rc<Self>> {
-        const PASSES: [fn(&mut Search, &Shapes, usize); 5] =
-            [Search::add, Search::count_uses, Search::count_recurring, Search::choose, Search::mark_prefixes];
+        const PASSES: [fn(&mut Search, &Shapes, usize); 6] = [
+            Search::add_prefixes,
+            Search::add_contexts,
+            Search::count_uses,
+            Search::count_recurring,
+            Search::choose,
+            Search::mark_prefixes,
+        ];
         static NAMES: Job<(), Names> = Job::with_cache_size(1);
         let count = shapes.times.len();
-        let start = || Ok(Self { remaining: 0..count, ..Self::default() });
+        let start = || {
+            let (prefixes, contexts) = (vec![Prefix::default()], vec![Context { words: 1, ..Context::default() }]);
+            Ok(Self {
+                remaining: 0..count,
+                search: Search { prefixes, contexts, ..Search::default() },
+                ..Self::default()
+            })
+        };
         NAMES.run((rows.cache(), ()), budget, start, |Self { passes_done, remaining, search, templates }| {
             for pass in &PASSES[*passes_done..] {
                 budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| pass(search, shapes, shape)))?;
@@ -106,6 +132,15 @@ impl Names {
     }
 }
 
+/// The index of the item with this hash, which is added if it is new. With 64 bits, millions of hashes do not collide.
+fn index_of<T>(ids: &mut HashTable<(u64, u32)>, items: &mut Vec<T>, hash: u64, new: impl FnOnce() -> T) -> u32 {
+    let add = || {
+        items.push(new());
+        (hash, items.len() as u32 - 1)
+    };
+    ids.entry(hash, |known| known.0 == hash, |known| known.0).or_insert_with(add).get().1
+}
+
 impl Search {
     fn sites(&self, shape: usize) -> &[Site] {
         &self.sites[self.of_shape[shape].clone()]
@@ -115,13 +150,18 @@ impl Search {
         self.contexts[site.context as usize].words
     }
 
-    fn recurs(&self, site: &Site) -> bool {
-        self.words.groups[site.word as usize].weight >= 2
+    /// Where a part is in its shape.
+    fn range(&self, site: &Site) -> Range<usize> {
+        let Prefix { word, length, .. } = self.prefixes[site.prefix as usize];
+        length as usize - self.words.name(word).len()..length as usize
     }
 
-    fn add(&mut self, shapes: &Shapes, shape: usize) {
-        let whole = shapes.counter.name(shape as u32);
-        let text = text_and_tag(whole).0;
+    fn recurs(&self, site: &Site) -> bool {
+        self.words.groups[self.prefixes[site.prefix as usize].word as usize].weight >= 2
+    }
+
+    fn add_prefixes(&mut self, shapes: &Shapes, shape: usize) {
+        let text = text_and_tag(shapes.counter.name(shape as u32)).0;
         let parts = parts::split(text);
         let is_time = |position: usize| shapes.times[shape] >> position & 1 == 1;
         // A leading number that does not vary is a version or a database, as in `:1:user:alice`.
@@ -132,9 +172,8 @@ impl Search {
                 && !is_time(position)
                 && !(position == 0 && has_version)
         };
-        let start = self.sites.len();
+        let (start, mut parent, mut end, mut hash) = (self.sites.len(), 0, 0, 0_u64);
         for (position, part) in parts.iter().enumerate() {
-            let Range { start, end } = part.range;
             let kind = match part.id {
                 Some(_) if is_time(position) => Kind::Time,
                 _ if is_id(position) => Kind::Id,
@@ -142,15 +181,31 @@ impl Search {
                 _ if is_id(position + 1) => Kind::BeforeId,
                 _ => Kind::Free,
             };
-            let hash = seahash::hash(&whole[..start]).rotate_left(1) ^ seahash::hash(&whole[end..]);
-            let entry = self.context_ids.entry(hash, |known| known.0 == hash, |known| known.0);
-            let context = entry.or_insert((hash, self.contexts.len() as u32)).get().1;
-            self.contexts.resize(self.context_ids.len(), Context::default());
-            self.contexts[context as usize].words += u32::from(part.id.as_ref() != Some(&part.range));
-            let (word, prefix) = (self.words.add(&text[start..end], 0), seahash::hash(&text[..end]));
-            self.sites.push(Site { context, word, prefix, kind });
+            hash = hash.rotate_left(1) ^ seahash::hash(&text[end..part.range.end]);
+            let known = self.prefixes.len();
+            let (length, is_id) = (part.range.end as u32, part.id.as_ref() == Some(&part.range));
+            let new =
+                || Prefix { word: self.words.add(&text[part.range.clone()], 0), length, is_id, ..Prefix::default() };
+            let prefix = index_of(&mut self.prefix_ids, &mut self.prefixes, hash, new);
+            self.prefixes[parent].children += (self.prefixes.len() - known) as u32;
+            self.sites.push(Site { context: 0, prefix, kind });
+            (parent, end) = (prefix as usize, part.range.end);
         }
         self.of_shape.push(start..self.sites.len());
+    }
+
+    fn add_contexts(&mut self, shapes: &Shapes, shape: usize) {
+        let (whole, mut parent) = (shapes.counter.name(shape as u32), 0);
+        for site in self.of_shape[shape].clone() {
+            let prefix = self.sites[site].prefix as usize;
+            if self.prefixes[replace(&mut parent, prefix)].children > 1 {
+                let Range { start, end } = self.range(&self.sites[site]);
+                let hash = seahash::hash(&whole[..start]).rotate_left(1) ^ seahash::hash(&whole[end..]);
+                let context = index_of(&mut self.context_ids, &mut self.contexts, hash, Context::default);
+                self.contexts[context as usize].words += u32::from(!self.prefixes[prefix].is_id);
+                self.sites[site].context = context;
+            }
+        }
     }
 
     fn count_uses(&mut self, shapes: &Shapes, shape: usize) {
@@ -160,7 +215,7 @@ impl Search {
         }
         for site in &self.sites[self.of_shape[shape].clone()] {
             let varies = site.kind == Kind::Free && (self.words_in(site) > 1 || shapes.keys <= SMALL_LIST);
-            self.words.groups[site.word as usize].weight += u64::from(varies);
+            self.words.groups[self.prefixes[site.prefix as usize].word as usize].weight += u64::from(varies);
         }
     }
 
@@ -193,14 +248,16 @@ impl Search {
         });
         let single = if first.is_none() { self.single_name(shapes, shape) } else { None };
         let contexts = [first, many].map(|site| site.map(|site| site.context));
-        self.name_prefixes.extend(single);
+        if let Some(prefix) = single {
+            self.prefixes[prefix as usize].is_name = true;
+        }
         for context in contexts.into_iter().flatten() {
             self.contexts[context as usize].is_name = true;
         }
     }
 
     /// The prefix that ends in the name of the only group of its kind, which does not vary.
-    fn single_name(&self, shapes: &Shapes, shape: usize) -> Option<u64> {
+    fn single_name(&self, shapes: &Shapes, shape: usize) -> Option<u32> {
         let sites = self.sites(shape);
         if shapes.keys <= SMALL_LIST && sites.iter().all(|site| matches!(site.kind, Kind::Fixed | Kind::Free)) {
             let shared = sites.iter().skip(1).take_while(|site| self.words_in(site) == 1);
@@ -213,8 +270,7 @@ impl Search {
             // `queue:mail` beside `queue:mail:delayed` and `queue:mail:reserved`.
             (Kind::Free, Kind::Free) if (2..MANY_WORDS).contains(&self.words_in(last)) => {
                 let (text, has_tag) = text_and_tag(shapes.counter.name(shape as u32));
-                let end = parts::split(text)[sites.len() - 2].range.end;
-                shapes.counter.find(&[&text[..end], &[has_tag.into()]].concat()).is_some()
+                shapes.counter.find(&[&text[..self.range(owner).end], &[has_tag.into()]].concat()).is_some()
             }
             _ => false,
         };
@@ -223,20 +279,20 @@ impl Search {
 
     /// A word that is a name in one shape is a name in all shapes that start alike.
     fn mark_prefixes(&mut self, _: &Shapes, shape: usize) {
-        let sites = self.sites[self.of_shape[shape].clone()].iter();
-        let is_only_time = |site: &Site| site.kind == Kind::Time && self.words.name(site.word) == [ID];
-        let names = sites.filter(|site| !is_only_time(site) && self.contexts[site.context as usize].is_name);
-        self.name_prefixes.extend(names.map(|site| site.prefix));
+        for site in &self.sites[self.of_shape[shape].clone()] {
+            let prefix = &mut self.prefixes[site.prefix as usize];
+            let is_only_time = site.kind == Kind::Time && self.words.name(prefix.word) == [ID];
+            prefix.is_name |= !is_only_time && self.contexts[site.context as usize].is_name;
+        }
     }
 }
 
 impl Templates {
     fn add(&mut self, search: &Search, shapes: &Shapes, shape: usize) {
-        let is_name = |site: &Site| search.name_prefixes.contains(&site.prefix);
+        let is_name = |site: &Site| search.prefixes[site.prefix as usize].is_name;
         let names = search.sites(shape).iter().rev().fold(0, |names, site| names << 1 | PartSet::from(is_name(site)));
         let whole = shapes.counter.name(shape as u32);
-        let parts = parts::split(text_and_tag(whole).0).into_iter().enumerate();
-        let holes = parts.filter(|(position, _)| names >> position & 1 == 1).map(|(_, part)| (part.range, NAME));
+        let holes = search.sites(shape).iter().filter(|site| is_name(site)).map(|site| (search.range(site), NAME));
         let template = self.counter.add(&with_placeholders(whole, holes), shapes.counter.groups[shape].keys.into());
         self.times.resize(self.counter.groups.len(), PartSet::MAX);
         self.times[template as usize] &= shapes.times[shape] & !names;
