@@ -8,7 +8,7 @@ use alloc::{vec, vec::Vec};
 use crate::copartition::gcd;
 
 /// A larger histogram falls out of the CPU cache and takes longer to fold than another pass.
-const MAX_MODULUS: u32 = 16_384;
+const MAX_MODULUS: u32 = 32_768;
 
 /// Removes a batch of partition counts that one pass over the keys can serve: the largest of the ascending `counts`, and each further one
 /// that keeps their least common multiple within `limit`.
