@@ -22,6 +22,7 @@ use crate::{
 #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
 pub(crate) mod beside;
 mod blocks;
+mod collisions;
 mod command;
 mod difference;
 #[cfg(feature = "say")]
@@ -52,12 +53,13 @@ pub use difference::DifferenceRow;
 pub(crate) use example::Example;
 #[cfg(feature = "say")]
 pub(crate) use families::Reason as FamilyReason;
+pub use families::{FamilyChoice, FamilyPart};
 pub(crate) use families::{Flaw as TagFlaw, Objection};
 pub use load::{MasterRow, SlotRow, TagRow};
 use slots::{SlotTable, SlotsByStrategy};
 pub(crate) use table::KeyTable;
 use table::slots_of;
-pub use tagging::{FamilyChoice, FamilyPart, FamilyPattern, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
+pub use tagging::{FamilyPattern, FamilyRow, GroupMember, KeyGroup, KeyPart, TaggingReport};
 pub(crate) use tagging::{IdReport, Replay};
 use tagging::{Rename, WhatIf};
 pub use tags::HotTag;
@@ -250,7 +252,7 @@ pub(super) fn report(
         keys_in_one_slot_with_tags: together_tagged,
         same_master_only,
         never: is_always_split && is_untagged,
-        xor: if is_untagged { current.xor.constant() } else { None },
+        xor: if is_untagged { current.constant_xor() } else { None },
         tagged_example: tagged_mget(table, &heaviest),
         more: (input_keys as usize).saturating_sub(max_keys) as u32,
         rows: keys_ranked(max_keys).iter().map(row_of).collect(),

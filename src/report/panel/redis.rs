@@ -48,9 +48,9 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
         fixes.for_each(|fix| fix.edits.push(edit::reset_tag_switch()));
     }
     // The link keeps what the recording decided, but not the recording.
-    let link = redis.tagging.as_ref().and_then(|tagging| tagging.linked_families.clone()).map(|families| {
+    let link = redis.tagging.as_ref().and_then(|tagging| tagging.replay.as_ref()).map(|replay| {
         let mut linked = Scenario::clone(scenario);
-        linked.redis.tagging.linked_families = families;
+        linked.redis.tagging.linked_families.clone_from(&replay.linked_families);
         link::write(&linked)
     });
     Ok(when_report_is_built(|report| {

@@ -72,7 +72,7 @@ pub struct CommandReport {
 }
 
 /// One Redis command and the server's reply to it.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct CommandRow {
@@ -132,26 +132,11 @@ pub struct CommandRow {
     pub other_slot: Option<Word>,
 }
 
-impl CommandRow {
-    /// Whether it is a blocking command without a number in the place of its timeout.
-    pub(crate) fn lacks_timeout(&self) -> bool {
-        let text = |word: &Word| [&*word.before, &word.hashed, &word.after].concat();
-        let timeout = match self.words.first().map(text).unwrap_or_default().to_ascii_lowercase().as_str() {
-            "blmpop" | "bzmpop" => self.words.get(1),
-            "blpop" | "brpop" | "bzpopmin" | "bzpopmax" | "blmove" | "brpoplpush" if self.more_words == 0 => {
-                self.words.last()
-            }
-            _ => None,
-        };
-        timeout.is_some_and(|word| crate::redis::bytes::float(text(word).as_bytes()).is_none())
-    }
-}
-
 /// A command name or argument, escaped for display.
 ///
 /// A key is split into the hashed part and the text before and after it. Any other argument is entirely in `before`.
 #[doc(alias = "argument")]
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Word {
@@ -315,7 +300,31 @@ impl CommandReport {
     }
 }
 
+impl Word {
+    /// The whole argument.
+    pub(crate) fn text(&self) -> String {
+        [&*self.before, &self.hashed, &self.after].concat()
+    }
+}
+
 impl CommandRow {
+    /// The command's name in lower case; empty if the line could not be parsed.
+    pub(crate) fn name(&self) -> String {
+        self.words.first().map(Word::text).unwrap_or_default().to_ascii_lowercase()
+    }
+
+    /// Whether it is a blocking command without a number in the place of its timeout.
+    pub(crate) fn lacks_timeout(&self) -> bool {
+        let timeout = match self.name().as_str() {
+            "blmpop" | "bzmpop" => self.words.get(1),
+            "blpop" | "brpop" | "bzpopmin" | "bzpopmax" | "blmove" | "brpoplpush" if self.more_words == 0 => {
+                self.words.last()
+            }
+            _ => None,
+        };
+        timeout.is_some_and(|word| crate::redis::bytes::float(word.text().as_bytes()).is_none())
+    }
+
     /// Why the server replies as it does; `None` if the line could not be parsed, and so is not sent.
     pub(crate) fn reply_reason(&self) -> Option<Reason> {
         Reason::ALL.iter().copied().find(|reason| reason.id() == self.reason)

@@ -3,14 +3,13 @@
 use alloc::vec::Vec;
 use serde::Serialize;
 
-use super::slots::LengthCount;
 use crate::{
-    order::descending,
     redis::{
         SLOTS,
         cluster::Cluster,
         difference::{slot_difference, slots_kept},
     },
+    report::counter::Counter,
     scenario::{PLACEHOLDER, Redis},
 };
 
@@ -38,11 +37,11 @@ const MAX_LENGTHS: usize = 5;
 
 /// The XOR for each of the most common key lengths. Empty unless there are two patterns that differ only in their prefix, without hash
 /// tags.
-pub(super) fn report(redis: &Redis, cluster: &Cluster, lengths: &[LengthCount]) -> Vec<DifferenceRow> {
-    let (prefix_a, suffix_a) = prefix_and_suffix(&redis.pattern_a);
-    let (prefix_b, suffix_b) = prefix_and_suffix(&redis.pattern_b);
+pub(super) fn report(redis: &Redis, cluster: &Cluster, lengths: &Counter) -> Vec<DifferenceRow> {
+    let [(prefix_a, suffix_a), (prefix_b, suffix_b)] =
+        [&redis.pattern_a, &redis.pattern_b].map(|pattern| pattern.split_once(PLACEHOLDER).unwrap_or_default());
     // `<` starts another placeholder, and braces can form a hash tag.
-    let is_suffix_literal = !suffix_a.iter().any(|byte| b"<{}".contains(byte));
+    let is_suffix_literal = !suffix_a.contains(['<', '{', '}']);
     let adds_hash_tags = redis.tags;
     let is_xor_constant =
         !adds_hash_tags && redis.more_patterns.is_empty() && suffix_a == suffix_b && is_suffix_literal;
@@ -50,23 +49,14 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, lengths: &[LengthCount]) 
         return Vec::new();
     }
     let row = |index: u32| {
-        let LengthCount { bytes, keys } = *lengths.get(index as usize)?;
+        let (bytes, keys) =
+            (u32::from_le_bytes(*lengths.name(index).first_chunk()?), lengths.groups[index as usize].keys);
         let bytes_after_prefix = bytes.saturating_add(suffix_a.len() as u32);
         // `None` if only one of the prefixes has a hash tag.
-        let xor = slot_difference(prefix_a, prefix_b, bytes_after_prefix)?;
+        let xor = slot_difference(prefix_a.as_bytes(), prefix_b.as_bytes(), bytes_after_prefix)?;
         let slots_on_same_master = slots_kept(cluster, xor);
         let same_master_share = f64::from(slots_on_same_master) / f64::from(SLOTS);
         Some(DifferenceRow { bytes, keys, xor, kept: same_master_share })
     };
-    let most_common_first = descending(lengths.iter().map(|length| u64::from(length.keys)));
-    most_common_first.into_iter().take(MAX_LENGTHS).filter_map(row).collect()
-}
-
-/// Splits a pattern around its first [`PLACEHOLDER`], which stands for the input key.
-///
-/// A link can set only patterns that have one. The unused pattern of literal keys is empty, and gives two empty parts.
-fn prefix_and_suffix(pattern: &str) -> (&[u8], &[u8]) {
-    let start = pattern.find(PLACEHOLDER).unwrap_or(0);
-    let pattern = pattern.as_bytes();
-    (pattern.get(..start).unwrap_or_default(), pattern.get(start + PLACEHOLDER.len()..).unwrap_or_default())
+    lengths.heaviest(MAX_LENGTHS, 1).into_iter().filter_map(row).collect()
 }

@@ -30,6 +30,7 @@ mod shapes;
 pub(crate) use basis::Basis;
 pub(crate) use entities::Profile;
 pub(super) use formats::is_time;
+pub use plan::{FamilyChoice, FamilyPart};
 pub(crate) use plan::{Flaw, Objection, Plan, Reason, Row, Tag};
 
 /// Stands for an id in a shape or template. Neither placeholder occurs in UTF-8.

@@ -171,15 +171,23 @@ impl Load {
 
     /// Summarizes this load as the effect of a hash tag strategy. `example` is one of its tags.
     pub fn tag_row(&self, option: TagOption, example: String, cluster: &Cluster, owners: &Owners) -> TagRow {
-        let busiest = |all: &[Totals]| share(all.iter().map(|totals| totals.weight).max().unwrap_or(0), self.total);
         TagRow {
             id: option,
             example,
             together: self.input_keys_in_one_slot,
             slots: self.slots_used(),
-            busiest_slot: busiest(&self.by_slot),
-            busiest_master: busiest(&self.by_master(cluster, owners)),
+            busiest_slot: self.busiest_share(&self.by_slot),
+            busiest_master: self.busiest_master(cluster, owners),
         }
+    }
+
+    /// The busiest master's share of the traffic.
+    pub fn busiest_master(&self, cluster: &Cluster, owners: &Owners) -> Option<f64> {
+        self.busiest_share(&self.by_master(cluster, owners))
+    }
+
+    fn busiest_share(&self, all: &[Totals]) -> Option<f64> {
+        share(all.iter().map(|totals| totals.weight).max().unwrap_or(0), self.total)
     }
 
     /// The totals of each master. Keys in unassigned slots count for none.

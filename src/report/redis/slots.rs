@@ -13,7 +13,7 @@ use crate::{
     hash::crc16,
     key,
     redis::{Slot, cluster::Cluster, hashed_range},
-    report::{kind::TagOption, label, share},
+    report::{counter::Counter, kind::TagOption, label, share},
     scenario::{Redis, Table},
 };
 
@@ -39,15 +39,8 @@ pub(super) struct SlotsByStrategy {
     example_segment: String,
     /// The hash tags that literal keys already have.
     pub literal_tags: Tags,
-    /// The lengths of the input keys, in order of first occurrence. The report lists the [`SlotXor`] for the most common ones.
-    pub key_lengths: Vec<LengthCount>,
-}
-
-/// The number of input keys that have one length.
-#[derive(Clone, Copy)]
-pub(super) struct LengthCount {
-    pub bytes: u32,
-    pub keys: u32,
+    /// The input keys by their length, as a little-endian `u32`. Each weighs 1.
+    pub key_lengths: Counter,
 }
 
 /// A row's keys in topics A and B, as [`key::text`] encodes them: in UTF-8, with `?` for a lone surrogate.
@@ -129,7 +122,7 @@ impl SlotsByStrategy {
         self.whole_key.add(redis, batch, true);
         for input in batch {
             self.offer_example_segment(&input.a);
-            self.count_length(input.a.len() as u32);
+            self.key_lengths.add(&(input.a.len() as u32).to_le_bytes(), 1);
         }
     }
 
@@ -139,13 +132,6 @@ impl SlotsByStrategy {
             if segment.len() < input_key.len() {
                 self.example_segment = label(segment);
             }
-        }
-    }
-
-    fn count_length(&mut self, bytes: u32) {
-        match self.key_lengths.iter_mut().find(|length| length.bytes == bytes) {
-            Some(length) => length.keys += 1,
-            None => self.key_lengths.push(LengthCount { bytes, keys: 1 }),
         }
     }
 
@@ -201,7 +187,7 @@ pub(super) struct SlotTable {
     slots: Vec<Slot>,
     /// Whether any Redis key has a hash tag, added or its own.
     pub has_hash_tag: bool,
-    pub xor: SlotXor,
+    has_several_xors: bool,
 }
 
 impl SlotTable {
@@ -223,9 +209,7 @@ impl SlotTable {
         self.has_hash_tag |= found_hash_tag;
         for (input, slots) in batch.iter().zip(self.slots[first_new..].chunks_exact(redis.patterns().count())) {
             self.load.add(slots, input.row, input.weight);
-            if let [a, b] = slots {
-                self.xor = self.xor.updated(a.get() ^ b.get());
-            }
+            self.has_several_xors |= xor(slots) != xor(&self.slots[..slots.len()]);
         }
         &self.slots[first_new..]
     }
@@ -234,29 +218,18 @@ impl SlotTable {
     pub fn slots_in(&self, range: Range<usize>) -> impl Iterator<Item = &[Slot]> {
         self.slots.chunks_exact(self.load.keys_per_row.max(1) as usize).skip(range.start).take(range.len())
     }
+
+    /// The XOR of the two related keys' slots, if it is the same for every input key. Unless it is 0, they never share a slot.
+    ///
+    /// CRC16 is linear, so this is usual for input keys of one length.
+    pub fn constant_xor(&self) -> Option<u16> {
+        xor(self.slots_in(0..1).next()?).filter(|_| !self.has_several_xors)
+    }
 }
 
-/// With two patterns: whether the XOR of the two related keys' slots is the same for every input key so far.
-///
-/// CRC16 is linear, so this is usual for input keys of one length. A constant other than 0 shows that related keys never share a slot.
-#[derive(Clone, Copy, Default, PartialEq)]
-pub(super) enum SlotXor {
-    /// There are no input keys yet, or not exactly two patterns.
-    #[default]
-    Unknown,
-    Constant(u16),
-    Varies,
-}
-
-impl SlotXor {
-    /// The state after one more input key, whose two slots differ by `xor`.
-    fn updated(self, xor: u16) -> Self {
-        if self == Self::Unknown || self == Self::Constant(xor) { Self::Constant(xor) } else { Self::Varies }
-    }
-
-    pub fn constant(self) -> Option<u16> {
-        if let Self::Constant(xor) = self { Some(xor) } else { None }
-    }
+/// `None` unless there are two slots.
+fn xor(slots: &[Slot]) -> Option<u16> {
+    if let [a, b] = slots { Some(a.get() ^ b.get()) } else { None }
 }
 
 /// The key up to its first separator; the whole key if it has none, or starts with one.

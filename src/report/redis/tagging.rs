@@ -31,7 +31,7 @@ mod replay;
 
 use blocks::Blocks;
 use family_rows::Listing;
-pub use family_rows::{FamilyChoice, FamilyPart, FamilyPattern, FamilyRow};
+pub use family_rows::{FamilyPattern, FamilyRow};
 use groups::{Groups, Renamed};
 use reader::ReaderKey;
 pub(crate) use rename::Rename;
@@ -113,9 +113,6 @@ pub struct TaggingReport {
     /// Whether only the keys' names say which are used together.
     #[serde(skip)]
     pub(crate) is_from_names: bool,
-    /// The link field `redis.linked` for the recording, if there is one.
-    #[serde(skip)]
-    pub(crate) linked_families: Option<Vec<String>>,
     /// The keys of the slot chart. A small list has all.
     #[serde(skip)]
     pub(crate) blocks: Vec<Block>,
@@ -426,7 +423,10 @@ impl WhatIf {
             groups: groups.shared,
             split: renamed.split,
             rows: groups.listed.iter().copied().map(group).collect(),
-            families: listing.as_ref().map(|listing| listing.report(rows, groups, owners, &group)).unwrap_or_default(),
+            families: listing
+                .as_ref()
+                .map(|listing| listing.report(rows, groups, (&cluster, owners), &group))
+                .unwrap_or_default(),
             patterns,
             more_patterns,
             more_families: listing.as_ref().map_or(0, |listing| listing.more),
@@ -438,7 +438,6 @@ impl WhatIf {
             unmatched: plan.unmatched.clone(),
             replay: self.replay.clone(),
             is_from_names: plan.basis == Basis::Names,
-            linked_families: self.replay.is_some().then(|| plan.linked_families()),
             blocks,
             pinned_family,
             objection,

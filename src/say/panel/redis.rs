@@ -173,15 +173,13 @@ fn rejected_command_advice(commands: &CommandReport) -> Option<&'static str> {
 
 /// Whether the rejected command reads channels or streams in several slots.
 fn reads_per_slot(commands: &CommandReport) -> bool {
-    let name = commands.first_rejected().and_then(|row| row.words.first());
-    commands.spans_slots()
-        && name.is_some_and(|name| Split::of([&*name.before, &name.hashed].concat().as_bytes()) == Some(Split::Reads))
+    let reads = |row: &CommandRow| Split::of(row.name().as_bytes()) == Some(Split::Reads);
+    commands.spans_slots() && commands.first_rejected().is_some_and(reads)
 }
 
 /// Whether the commands are a transaction without `WATCH`, and each has its keys in one slot.
 fn runs_without_multi(commands: &CommandReport) -> bool {
-    let names = || commands.rows.iter().filter_map(|row| row.words.first());
-    let has = |name: &str| names().any(|word| [&*word.before, &word.hashed].concat().eq_ignore_ascii_case(name));
+    let has = |name: &str| commands.rows.iter().any(|row| row.name() == name);
     has("multi") && !has("watch") && commands.more == 0 && commands.rows.iter().all(|row| row.slots.len() <= 1)
 }
 

@@ -3,10 +3,7 @@
 //! A command's *words* are its name and arguments. A *blamed* word is a key that causes an error, and is highlighted.
 //! A *lookup* is a command that only asks for a key's slot. `Owners` gives the master of each slot.
 
-use alloc::{
-    string::{String, ToString},
-    vec::Vec,
-};
+use alloc::{string::ToString, vec::Vec};
 
 use super::{CommandRow, MAX_WORDS, Owners, RedisKey, Word};
 use crate::{
@@ -17,7 +14,7 @@ use crate::{
         server::Server,
         slot, typed,
     },
-    report::{kind::ClientOutcome, label},
+    report::label,
 };
 
 /// The [`CommandRow::reason`] of a line that never reaches the server. Every other value is the id of a server's reply.
@@ -138,27 +135,7 @@ impl CommandRow {
     /// The row of a line that redis-cli rejects. It is also the initial state of a valid command's row, whose `reason` and `text` the
     /// server's reply then replaces.
     pub(super) fn not_sent(line: u32) -> Self {
-        Self {
-            line,
-            words: Vec::new(),
-            more_words: 0,
-            keys: 0,
-            slots: Vec::new(),
-            asked: None,
-            reason: NOT_SENT,
-            text: typed::INVALID.to_string(),
-            slot: None,
-            master: None,
-            blamed: Vec::new(),
-            script: false,
-            undeclared: None,
-            splits_transaction: false,
-            lookup: false,
-            available_on: Vec::new(),
-            outcome: ClientOutcome::NoClient,
-            error: String::new(),
-            other_slot: None,
-        }
+        Self { line, reason: NOT_SENT, text: typed::INVALID.to_string(), ..Self::default() }
     }
 }
 
@@ -169,13 +146,6 @@ impl Word {
     }
 
     fn argument(bytes: &[u8]) -> Self {
-        Self {
-            before: label(bytes),
-            hashed: String::new(),
-            after: String::new(),
-            slot: None,
-            master: None,
-            blamed: false,
-        }
+        Self { before: label(bytes), ..Self::default() }
     }
 }

@@ -35,7 +35,7 @@ pub(crate) struct Profile {
     pub(super) skipped_families: u32,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Family {
     pub template: Vec<u8>,
     pub has_tags: bool,
@@ -86,6 +86,11 @@ impl<'a> Located<'a> {
         let (family, names) = families[shape as usize]?;
         let holes = if names == 0 { ids.into() } else { Split::new(key).holes(names).collect() };
         Some(Self { bare: BareKey::new(key), family: family.into(), holes })
+    }
+
+    pub fn into_owned(self) -> Located<'static> {
+        let bare = BareKey { name: self.bare.name.into_owned().into(), tag: self.bare.tag };
+        Located { bare, family: self.family, holes: self.holes.into_owned().into() }
     }
 
     /// Where the family's variables are in the key without braces.
@@ -149,15 +154,7 @@ impl Profile {
             of_template[template as usize] = Some(index);
             let (text, has_tags) = text_and_tag(counter.name(template));
             let keys = counter.groups[template as usize].weight as u32;
-            let mut family = Family {
-                template: text.into(),
-                has_tags,
-                keys,
-                example: Vec::new(),
-                variables: Vec::new(),
-                is_taken: false,
-                has_twin: false,
-            };
+            let mut family = Family { template: text.into(), has_tags, keys, ..Family::default() };
             for (position, part) in parts::split(text).into_iter().enumerate() {
                 let Some(at) = part.range.clone().find(|at| is_placeholder(text[*at])) else { continue };
                 let entity = *stem_ids.entry(&text[..=at]).or_insert(stems.len());

@@ -1,10 +1,10 @@
 //! Decides each family's tag from the rules or from commands, adds the user's choices, and renames keys.
 
-use alloc::{borrow::Cow, string::String, sync::Arc, vec::Vec};
+use alloc::{collections::BTreeSet, string::String, sync::Arc, vec::Vec};
 use core::{fmt, ops::Range};
 
 use super::{
-    Basis, COST_PER_KEY,
+    Basis,
     choice::{Choice, Wish},
     entities::{Family, Located, Profile, Variable},
     key_at, parts,
@@ -12,7 +12,8 @@ use super::{
 };
 use crate::{
     cache::{Budget, Job, Resumable},
-    report::counter::Counter,
+    order::tree_of,
+    report::redis::collisions::Collisions,
     scenario::{Table, tagging::BareKey},
 };
 
@@ -25,6 +26,7 @@ mod words;
 
 pub(crate) use review::{Flaw, Objection};
 pub(crate) use rows::Row;
+pub use rows::{FamilyChoice, FamilyPart};
 
 /// Why a family is tagged or left alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -259,47 +261,18 @@ impl Plan {
 
     /// Only a key that has a tag can have another key's new name.
     fn drop_colliding_sets(&mut self, keys: &Table, budget: &Budget) -> Resumable<()> {
-        struct Progress {
-            remaining: Range<usize>,
-            names: Counter,
-            /// The set of the first key with each name.
-            owners: Vec<Option<Subject>>,
-            colliding: Vec<Option<Subject>>,
-        }
-        static COLLISIONS: Job<Basis, Progress> = Job::with_cache_size(1);
+        static COLLISIONS: Job<Basis, Collisions> = Job::with_cache_size(1);
         if !self.profile.families.iter().any(|family| family.has_tags) {
             return Ok(());
         }
-        let start = || {
-            Ok(Progress {
-                remaining: 0..keys.len(),
-                names: Counter::default(),
-                owners: Vec::new(),
-                colliding: Vec::new(),
-            })
-        };
-        let resume = |Progress { remaining, names, owners, colliding }: &mut Progress| {
-            budget.scan(remaining, COST_PER_KEY, |range| {
-                for (row, key) in range.filter_map(|row| Some((row, key_at(keys, row)?))) {
-                    let tag = self.find_in_row(row, &key).filter(|tag| tag.range.len() < key.len());
-                    let subject = tag.as_ref().and_then(|tag| self.decisions[usize::from(tag.family)].subject);
-                    let name = tag.map_or(Cow::Borrowed(&*key), |tag| tag.apply(&key).into());
-                    let Some(owner) = owners.get(names.add(&name, 0) as usize) else {
-                        owners.push(subject);
-                        continue;
-                    };
-                    for set in [*owner, subject] {
-                        colliding.extend((set.is_some() && !colliding.contains(&set)).then_some(set));
-                    }
-                }
-            })
-        };
-        let Progress { colliding, .. } = &*COLLISIONS.run((keys.cache(), self.basis.clone()), budget, start, resume)?;
-        for decision in self
-            .decisions
-            .iter_mut()
-            .filter(|decision| decision.reason.adds_tag() && colliding.contains(&decision.subject))
-        {
+        let tag = |row: usize, key: &[u8]| self.find_in_row(row, key).filter(|tag| tag.range.len() < key.len());
+        let collisions = Collisions::of((&COLLISIONS, self.basis.clone()), keys, budget, &|row, key| {
+            tag(row, key).map_or(key.into(), |tag| tag.apply(key).into())
+        })?;
+        let set_of = |row: &usize| self.decisions[usize::from(tag(*row, &key_at(keys, *row)?)?.family)].subject;
+        let colliding: BTreeSet<_> = tree_of(collisions.pairs.iter().flatten().filter_map(set_of));
+        let collides = |decision: &Decision| decision.subject.is_some_and(|set| colliding.contains(&set));
+        for decision in self.decisions.iter_mut().filter(|decision| decision.reason.adds_tag() && collides(decision)) {
             *decision = Decision { subject: decision.subject, ..Decision::alone(Reason::Taken) };
         }
         Ok(())

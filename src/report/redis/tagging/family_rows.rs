@@ -1,6 +1,6 @@
 //! The key families as the report lists them, with the load of each choice.
 
-use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec, vec::Vec};
+use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec::Vec};
 use core::ops::Range;
 
 use serde::Serialize;
@@ -9,16 +9,16 @@ use super::{Groups, KeyGroup, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
     order::tree_of,
-    redis::SLOTS,
+    redis::cluster::Cluster,
     report::{
         label,
         redis::{
             Owners,
-            families::{COST_PER_KEY, Plan, Reason, Row, key_at},
+            families::{COST_PER_KEY, FamilyChoice, FamilyPart, Plan, Reason, Row, key_at},
             ids::Ids,
+            load::Load,
             slots::slot_of_hashed,
         },
-        share,
     },
     scenario::{Table, tagging::BareKey},
 };
@@ -80,49 +80,6 @@ pub struct FamilyPattern {
     pub row: Option<usize>,
 }
 
-/// A part of the example key of a [`FamilyRow`].
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct FamilyPart {
-    /// The text between it and the previous part.
-    pub separator: String,
-    /// Its text, escaped for display.
-    pub text: String,
-    /// Whether it is in the tag that the key gets or has.
-    pub is_tagged: bool,
-    /// Whether it is an id or a name.
-    pub is_variable: bool,
-    /// The value of `redis.families` that tags it or, if it gets a tag, leaves the row alone; `None` if there is none.
-    pub value: Option<String>,
-}
-
-/// A part that a [`FamilyRow`] could be tagged by.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct FamilyChoice {
-    /// The word before the part, such as `user`, or else an example of the part.
-    pub name: String,
-    /// A key with this tag, escaped for display.
-    pub example: String,
-    /// The number of the part's values that several keys have.
-    pub groups: u32,
-    /// The busiest master's share of all keys or traffic with this choice, 0 to 1. Only the first six choices of a report have it.
-    pub busiest_master: Option<f64>,
-    /// Whether the row is tagged by it.
-    pub is_chosen: bool,
-    /// The value of `redis.families` that selects it.
-    pub value: String,
-    #[serde(skip)]
-    pub(crate) template: String,
-    /// The number of keys of its largest group.
-    #[serde(skip)]
-    pub(crate) largest: u32,
-}
-
 impl FamilyRow {
     pub(crate) const fn asks(&self) -> bool {
         matches!(self.reason, Reason::TooBroad)
@@ -156,8 +113,8 @@ pub(super) struct Listing {
     families: Vec<u16>,
     /// The index in `rows` of each listed family.
     by_family: BTreeMap<u16, usize>,
-    /// For the first alternatives, in the order of the rows: the tags, and the weight of each slot.
-    loads: Vec<(Selector, Vec<u64>)>,
+    /// For the first alternatives, in the order of the rows: the tags, and their load.
+    loads: Vec<(Selector, Load)>,
     remaining: Range<usize>,
 }
 
@@ -171,9 +128,9 @@ impl Listing {
             rows.drain(open.min(MAX_ROWS - MIN_ROWS_LEFT_ALONE.min(all - open))..open);
             rows.truncate(MAX_ROWS);
             let alternatives = rows.iter().flat_map(|row| &row.alternatives).take(MAX_LOADS);
-            let plans = alternatives.map(|one| Arc::new(plan.with_choices(&one.choices)));
-            let loads: Vec<_> =
-                plans.map(|plan| (Selector::Families(plan).after(ids), vec![0; SLOTS.into()])).collect();
+            let plans = alternatives
+                .map(|one| Arc::new(plan.with_choices(&one.value.split(';').map(String::from).collect::<Vec<_>>())));
+            let loads: Vec<_> = plans.map(|plan| (Selector::Families(plan).after(ids), Load::default())).collect();
             let remaining = 0..if loads.is_empty() { 0 } else { table.len() };
             let more = (all - rows.len()) as u32 + plan.skipped_families();
             let listed = rows.iter().enumerate().flat_map(|(at, row)| row.families.iter().map(move |one| (*one, at)));
@@ -184,10 +141,9 @@ impl Listing {
             budget.scan(remaining, COST_PER_KEY * loads.len().max(1), |range| {
                 for (row, key) in range.filter_map(|row| Some((row, key_at(table, row)?))) {
                     let name = BareKey::new(&key).name;
-                    for (selector, weights) in &mut *loads {
+                    for (selector, load) in &mut *loads {
                         let hashed = selector.find_in_row(row, &key).map_or(&*key, |tag| &name[tag.range]);
-                        let weight: &mut u64 = &mut weights[usize::from(slot_of_hashed(hashed).get())];
-                        *weight = weight.saturating_add(table.weight(row).thousandths());
+                        load.add(&[slot_of_hashed(hashed)], row as u32, table.weight(row).thousandths());
                     }
                 }
             })
@@ -230,27 +186,21 @@ impl Listing {
         &self,
         table: &Table,
         groups: &Groups,
-        owners: &Owners,
+        (cluster, owners): (&Cluster, &Owners),
         group: &dyn Fn(u32) -> KeyGroup,
     ) -> Vec<FamilyRow> {
-        let mut loads = self.loads.iter().map(|(_, weights)| busiest_master(weights, owners));
+        let mut loads = self.loads.iter().map(|(_, load)| load.busiest_master(cluster, owners));
         let describe = |(row, &(count, heaviest)): (&Row, &(u32, Option<u32>))| {
             let members = heaviest.iter().flat_map(|index| &groups.members[index]);
             let is_of_row = |key: &[u8]| self.plan.find(key).is_some_and(|tag| row.families.contains(&tag.family));
             let member = members.filter_map(|id| key_at(table, *id as usize)).filter(|key| is_of_row(key)).min();
             let key = member.as_deref().unwrap_or_else(|| self.plan.smallest_key(row.families[0]));
-            let (family, parts) = self.parts(row, key).unwrap_or((row.families[0], Vec::new()));
+            let (family, parts) = self.plan.parts(row, key).unwrap_or((row.families[0], Vec::new()));
             let others = row.families.iter().filter(|other| **other != family).take(MAX_OTHERS);
-            let choices = row.alternatives.iter().map(|one| FamilyChoice {
-                name: label(&one.name),
-                example: label(&one.example),
-                groups: one.groups,
-                busiest_master: loads.next().flatten(),
-                is_chosen: one.is_chosen,
-                value: one.choices.join(";"),
-                template: one.template.clone(),
-                largest: one.largest,
-            });
+            let choices = row
+                .alternatives
+                .iter()
+                .map(|one| FamilyChoice { busiest_master: loads.next().flatten(), ..one.clone() });
             let row = FamilyRow {
                 template: self.plan.template(family),
                 keys: row.keys,
@@ -276,40 +226,4 @@ impl Listing {
         };
         self.rows.iter().zip(&groups.by_listed_row).map(describe).collect()
     }
-
-    fn parts(&self, row: &Row, key: &[u8]) -> Option<(u16, Vec<FamilyPart>)> {
-        let (family, buttons) = self.plan.buttons(row, key)?;
-        let (name, mut parts, mut end) = (BareKey::new(key).name, Vec::new(), 0);
-        for button in buttons {
-            parts.push(FamilyPart {
-                separator: label(&name[end..button.range.start]),
-                text: label(&name[button.range.clone()]),
-                is_tagged: button.is_tagged,
-                is_variable: button.is_variable,
-                value: button.choices.map(|choices| choices.join(";")),
-            });
-            end = button.range.end;
-        }
-        if end < name.len() {
-            let (separator, text) = (String::new(), label(&name[end..]));
-            parts.push(FamilyPart { separator, text, is_tagged: false, is_variable: false, value: None });
-        }
-        if let (Some(prefix), Some(first)) = (self.plan.prefix(family), parts.first_mut()) {
-            first.separator.insert(0, ':');
-            let (separator, text) = (String::new(), prefix.into());
-            parts.insert(0, FamilyPart { separator, text, is_tagged: true, is_variable: false, value: None });
-        }
-        Some((family, parts))
-    }
-}
-
-fn busiest_master(slots: &[u64], owners: &Owners) -> Option<f64> {
-    let (mut masters, mut total) = (BTreeMap::new(), 0_u64);
-    for (weight, owner) in slots.iter().zip(&owners.0).filter(|(weight, _)| **weight > 0) {
-        total = total.saturating_add(*weight);
-        let sum: &mut u64 = masters.entry(owner).or_default();
-        *sum = sum.saturating_add(*weight);
-    }
-    masters.remove(&None);
-    share(masters.into_values().max()?, total)
 }

@@ -13,11 +13,12 @@ use core::{cmp::Reverse, ops::Range};
 use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
-    order::OrderBy,
+    order::{OrderBy, tree_of},
     redis::{Slot, cluster::Cluster},
     report::counter::Counter,
     report::redis::{
         Owners,
+        collisions::Collisions,
         families::{COST_PER_KEY, Tag, key_at},
         slots::{SlotsByStrategy, slot_of_hashed},
     },
@@ -184,6 +185,7 @@ impl Spread {
 }
 
 /// The keys under their new names.
+#[derive(Default)]
 pub(in crate::report::redis) struct Renamed {
     /// The rows, and then the groups.
     steps_done: usize,
@@ -203,39 +205,24 @@ pub(in crate::report::redis) struct Renamed {
 impl Rename {
     /// The same, except for the keys that would get the name of another. Only a list with tags can have any.
     pub(super) fn without_collisions(self, rows: &Table, groups: &Groups, budget: &Budget) -> Resumable<Self> {
-        struct Progress {
-            /// The rows twice: unchanged keys take their names first.
-            remaining: Range<usize>,
-            names: Counter,
-            colliding: Arc<BTreeSet<Vec<u8>>>,
-        }
         // One for each position of the switch.
-        static COLLISIONS: Job<Rename, Progress> = Job::with_cache_size(2);
+        static COLLISIONS: Job<Rename, Collisions> = Job::with_cache_size(2);
+        static COLLIDING: Job<Rename, Arc<BTreeSet<Vec<u8>>>> = Job::with_cache_size(2);
         if groups.tagged == 0 || self == Self::Keep {
             return Ok(self);
         }
-        let start =
-            || Ok(Progress { remaining: 0..2 * rows.len(), names: Counter::default(), colliding: Arc::default() });
-        let resume = |Progress { remaining, names, colliding }: &mut Progress| {
-            budget.scan(remaining, COST_PER_ROW, |range| {
-                for turn in range {
-                    let Some(key) = key_at(rows, turn % rows.len()) else { continue };
-                    let name = self.apply(&key);
-                    if (name == key) == (turn < rows.len()) {
-                        let index = names.add(&name, 0);
-                        // An id's name is assumed, so it overwrites nothing.
-                        let is_of_id =
-                            || matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(&key).is_some());
-                        if names.groups[index as usize].keys > 1 && name != key && !is_of_id() {
-                            Arc::make_mut(colliding).insert(key.to_vec());
-                        }
-                    }
-                }
+        let find = || {
+            let collisions = Collisions::of((&COLLISIONS, self.clone()), rows, budget, &|row, key| {
+                self.apply_in_row(Some(row), key)
             })?;
-            *names = Counter::default();
-            Ok(())
+            let changed = |row: usize| key_at(rows, row).filter(|key| self.apply_in_row(Some(row), key) != *key);
+            // An unchanged key takes its name first. An id's name is assumed, so it overwrites nothing.
+            let keys = collisions.pairs.iter().filter_map(|[first, later]| changed(*later).or_else(|| changed(*first)));
+            let is_of_id =
+                |key: &[u8]| matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(key).is_some());
+            Ok(Arc::new(tree_of(keys.filter(|key| !is_of_id(key)).map(Vec::from))))
         };
-        let colliding = Arc::clone(&COLLISIONS.run((rows.cache(), self.clone()), budget, start, resume)?.colliding);
+        let colliding = Arc::clone(&*COLLIDING.once((rows.cache(), self.clone()), budget, 0, find)?);
         Ok(if colliding.is_empty() { self } else { Self::Except(Box::new(self), colliding) })
     }
 }
@@ -251,14 +238,10 @@ impl Renamed {
         static RENAMED: Job<(Selector, Rename), Renamed> = Job::with_cache_size(2);
         let start = || {
             Ok(Self {
-                steps_done: 0,
                 added: vec![None; if *rename == Rename::Keep { 0 } else { groups.counter.groups.len() }],
                 slots: SlotsByStrategy::literal(),
-                changed: 0,
-                retagged: 0,
                 spreads: vec![Spread::Empty; groups.counter.groups.len()],
-                split: 0,
-                strays: Vec::new(),
+                ..Self::default()
             })
         };
         RENAMED.run((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed| {

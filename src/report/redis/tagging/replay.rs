@@ -37,8 +37,11 @@ pub(crate) struct Replay {
     pub may_drop_multi: bool,
     /// With its share of the commands.
     pub hot_key: Option<(String, f64)>,
+    /// The link field `redis.linked`, which replaces the recording in a link.
+    pub linked_families: Vec<String>,
 }
 
+#[derive(Default)]
 struct Progress {
     keys: Range<usize>,
     slots: Vec<Slot>,
@@ -55,14 +58,8 @@ impl Replay {
         budget: &Budget,
     ) -> Resumable<Self> {
         static REPLAY: Job<(Arc<Recording>, Rename), Progress> = Job::with_cache_size(2);
-        let start = || {
-            Ok(Progress {
-                keys: 0..recording.keys.len(),
-                slots: Vec::new(),
-                units: 0..recording.units.len(),
-                replay: Self::default(),
-            })
-        };
+        let start =
+            || Ok(Progress { keys: 0..recording.keys.len(), units: 0..recording.units.len(), ..Progress::default() });
         let resume = |Progress { keys, slots, units, replay }: &mut Progress| {
             budget.scan(keys, COST_PER_KEY, |range| {
                 slots.extend(recording.keys[range].iter().map(|key| slot(&rename.apply(key))));
@@ -76,6 +73,7 @@ impl Replay {
             builds_names: recording.builds_names,
             may_drop_multi: plan.may_drop_multi(),
             hot_key: hot_key(recording),
+            linked_families: plan.linked_families(),
             ..done.replay.clone()
         })
     }

@@ -237,8 +237,7 @@ fn servers_with_command(voice: &Voice, row: &CommandRow) -> Text {
 /// Names the version that a command needs, if that is newer than any that is simulated.
 pub(super) fn later_version(voice: &Voice) -> Text {
     let names = voice.report.redis.command.rows.iter().filter_map(|row| row.words.first());
-    let mut names = names.map(|word| [&*word.before, &word.hashed, &word.after].concat());
-    let later = names.find_map(|name| {
+    let later = names.map(Word::text).find_map(|name| {
         let Found::Command(command) = find(&[name.clone().into()]) else { return None };
         Some(voice.message_with("reply.later", &values![command = name, version = command.later_version()?]))
     });

@@ -5,6 +5,7 @@ use alloc::string::ToString;
 use super::{
     groups,
     headline::{marked_key, unit},
+    prefixes::slot_as_typed,
 };
 use crate::{
     report::{
@@ -82,12 +83,7 @@ fn about_id(voice: &Voice, example: &Example) -> Option<Text> {
     let [a, b] = example.pair()?.map(|member| &member.key);
     let reply = if a.slot == b.slot { "prefixes.runs" } else { "prefixes.fails" };
     let reply = voice.message_with(reply, &values![a = marked_key(a), b = marked_key(b)]);
-    // A single id may be a lookup.
-    let as_typed = voice.report.redis.only_slot.map(|slot| {
-        let values = values![id = voice.short_key(Some(&example.group.part)), slot = slot.to_string()];
-        voice.message_with("prefixes.asTyped", &values)
-    });
-    Some(Text::join([reply].into_iter().chain(as_typed)))
+    Some(Text::join([reply].into_iter().chain(slot_as_typed(voice, &example.group.part))))
 }
 
 /// The prefixes of the ids, if they are assumed.

@@ -6,7 +6,7 @@ use alloc::string::ToString;
 use super::headline::marked_key;
 use crate::{
     report::{
-        RedisRow, Report,
+        Report,
         panel::redis::{RedisAnswer, answer},
     },
     say::{Sentence, Text, Voice},
@@ -31,16 +31,13 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     let example = redis.example.as_ref()?;
     let [a, b] = &example.keys[..] else { return None };
     let values = values![a = marked_key(a), b = marked_key(b), n = n, m = ids];
-    let comparison = if ids == 1 { slot_as_typed(voice, example) } else { voice.message_with(toggled, &values) };
+    let comparison = slot_as_typed(voice, &example.key).unwrap_or_else(|| voice.message_with(toggled, &values));
     let rest = Text::join([voice.message_with(reply, &values), comparison]);
     Some(Sentence::new(voice.plural_message(lead, &values, ids), rest))
 }
 
-/// A single id may be a lookup. Its own slot is that of its tagged keys, unless other braces interfere.
-fn slot_as_typed(voice: &Voice, row: &RedisRow) -> Text {
-    let settings = &voice.report.settings;
-    let has_braces = settings.pattern_a.contains(['{', '}']) || row.key.contains(['{', '}']) || row.key.is_empty();
-    let slot = if settings.tags { row.keys.first().map(|key| key.slot) } else { row.other_slots.first().copied() };
-    let Some(slot) = slot.filter(|_| !has_braces) else { return Text::default() };
-    voice.message_with("prefixes.asTyped", &values![id = voice.short_key(Some(&row.key)), slot = slot.to_string()])
+/// The slot of the only input key without a prefix, since a single id may be a lookup.
+pub(super) fn slot_as_typed(voice: &Voice, id: &str) -> Option<Text> {
+    let slot = voice.report.redis.only_slot?.to_string();
+    Some(voice.message_with("prefixes.asTyped", &values![id = voice.short_key(Some(id)), slot = slot]))
 }

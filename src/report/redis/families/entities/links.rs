@@ -20,6 +20,7 @@ const MIN_COUNTER: u32 = 10;
 const BUCKETS: usize = 256;
 
 /// A variable of all the families whose templates are equal up to it, such as `user:<id>`.
+#[derive(Default)]
 pub(super) struct Stem {
     /// The word before it, in lower case and singular.
     noun: Vec<u8>,
@@ -35,25 +36,13 @@ pub(super) struct Stem {
     /// The smallest and the largest value; `None` unless all are numbers.
     bounds: Option<(u64, u64)>,
     /// The number of its values that each target has too.
-    overlaps: [u32; TARGETS],
+    overlaps: Vec<u32>,
 }
 
 impl Stem {
     pub fn new(noun: &[u8]) -> Self {
         let noun = noun.strip_suffix(b"s").unwrap_or(noun).to_ascii_lowercase();
-        let bounds = Some((u64::MAX, 0));
-        Self {
-            noun,
-            families: 0,
-            keys: 0,
-            is_time: true,
-            bit: 0,
-            values: 0,
-            values_with_digits: 0,
-            is_alone: false,
-            bounds,
-            overlaps: [0; TARGETS],
-        }
+        Self { noun, is_time: true, bounds: Some((u64::MAX, 0)), overlaps: vec![0; TARGETS], ..Self::default() }
     }
 
     pub const fn add_family(&mut self, keys: u32, could_be_time: bool, is_only_variable: bool) {
@@ -213,7 +202,11 @@ impl Links {
         let mut counters = Vec::new();
         for (index, stem) in self.stems.iter().enumerate().filter(|(_, stem)| !stem.is_time) {
             let matches = || {
-                let targets = self.targets.iter().map(|target| (*target, &self.stems[*target])).zip(stem.overlaps);
+                let targets = self
+                    .targets
+                    .iter()
+                    .map(|target| (*target, &self.stems[*target]))
+                    .zip(stem.overlaps.iter().copied());
                 targets.filter(|((_, target), overlap)| stem.matches(target, *overlap))
             };
             // A number under another noun can be in many targets by chance, so only the closest count.

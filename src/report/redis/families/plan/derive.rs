@@ -165,7 +165,7 @@ pub(super) fn decisions(
     };
     let resume = |Progress { remaining: [unlocated, unjoined, unadded], keys, links, decisions }: &mut Progress| {
         budget.scan(unlocated, COST_PER_KEY, |range| {
-            keys.extend(recording.keys[range].iter().map(|key| Key::locate(profile, key)));
+            keys.extend(recording.keys[range].iter().map(|key| Some(profile.locate(key)?.into_owned())));
         })?;
         let search = Search { families, keys };
         budget.scan(unjoined, COST_PER_KEY, |range| {

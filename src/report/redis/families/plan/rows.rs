@@ -1,11 +1,14 @@
 //! Lists a plan for the user: linked families as one row, with the choices that would change it.
 
 use alloc::{collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
-use core::{cmp::Reverse, ops::Range};
+use core::{cmp::Reverse, mem::replace, ops::Range};
+
+use serde::Serialize;
 
 use super::{Affixes, Plan, Reason, Subject, contains};
 use crate::{
     order::OrderBy,
+    report::label,
     report::redis::families::{
         Basis, ID,
         choice::{self, Choice},
@@ -24,31 +27,50 @@ pub(crate) struct Row {
     /// Largest first.
     pub families: Vec<u16>,
     pub keys: u32,
-    pub alternatives: Vec<Alternative>,
+    pub alternatives: Vec<FamilyChoice>,
 }
 
-/// One of the parts between which the keys cannot decide.
-pub(crate) struct Alternative {
-    /// The word before the part, or else its value in `example`.
-    pub name: Vec<u8>,
-    pub template: String,
-    pub example: Vec<u8>,
-    pub groups: u32,
-    /// The number of keys of the largest group.
-    pub largest: u32,
-    pub is_chosen: bool,
-    /// The user's choices after selecting it.
-    pub choices: Vec<String>,
-}
-
-/// A part of a key that the user can click.
-pub(crate) struct Button {
-    /// In the key without braces.
-    pub range: Range<usize>,
+/// A part of the example key of a [`FamilyRow`](crate::report::redis::FamilyRow).
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FamilyPart {
+    /// The text between it and the previous part.
+    pub separator: String,
+    /// Its text, escaped for display.
+    pub text: String,
+    /// Whether it is in the tag that the key gets or has.
     pub is_tagged: bool,
+    /// Whether it is an id or a name.
     pub is_variable: bool,
-    /// The user's choices after a click.
-    pub choices: Option<Vec<String>>,
+    /// The value of `redis.families` that tags it or, if it gets a tag, leaves the row alone; `None` if there is none.
+    pub value: Option<String>,
+}
+
+/// A part that a [`FamilyRow`](crate::report::redis::FamilyRow) could be tagged by.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FamilyChoice {
+    /// The word before the part, such as `user`, or else an example of the part.
+    pub name: String,
+    /// A key with this tag, escaped for display.
+    pub example: String,
+    /// The number of the part's values that several keys have.
+    pub groups: u32,
+    /// The busiest master's share of all keys or traffic with this choice, 0 to 1. Only the first six choices of a report have it.
+    pub busiest_master: Option<f64>,
+    /// Whether the row is tagged by it.
+    pub is_chosen: bool,
+    /// The value of `redis.families` that selects it.
+    pub value: String,
+    #[serde(skip)]
+    pub(crate) template: String,
+    /// The number of keys of its largest group.
+    #[serde(skip)]
+    pub(crate) largest: u32,
 }
 
 impl Plan {
@@ -142,7 +164,7 @@ impl Plan {
         decision.prefix.as_deref().filter(|_| decision.reason.adds_tag())
     }
 
-    fn alternatives(&self, rules: &Rules, row: &Row, index: u16) -> Option<Vec<Alternative>> {
+    fn alternatives(&self, rules: &Rules, row: &Row, index: u16) -> Option<Vec<FamilyChoice>> {
         let (family, decision) = (self.family(index), &self.decisions[usize::from(index)]);
         let (reason, Some(suggested)) = rules.suggest(family) else { return None };
         let mut variables = rules.rivals(family, suggested);
@@ -159,14 +181,15 @@ impl Plan {
             let (tag, entity) = (self.tag_around(family, variable), &self.profile.entities[variable.entity]);
             let range = key.range(family, &tag);
             let noun = Some(family.noun(variable)).filter(|noun| !noun.is_empty());
-            Some(Alternative {
-                name: noun.unwrap_or(&key.bare.name[range.clone()]).into(),
+            Some(FamilyChoice {
+                name: label(noun.unwrap_or(&key.bare.name[range.clone()])),
                 template: choice::entry(&choice::write(family, Some(&tag))),
-                example: key.bare.with_tag(range),
+                example: label(&key.bare.with_tag(range)),
+                busiest_master: None,
                 groups: entity.shared,
                 largest: entity.largest,
                 is_chosen: row.reason.adds_tag() && decision.subject == Some(Subject::Entity(variable.entity)),
-                choices: self.choosing(row, &[choice::write(family, Some(&tag))])?,
+                value: self.choosing(row, &[choice::write(family, Some(&tag))])?,
             })
         };
         variables.into_iter().map(alternative).collect()
@@ -176,23 +199,25 @@ impl Plan {
         self.affixes[variable.entity].around(family, variable).unwrap_or(variable.at..variable.at + 1)
     }
 
-    /// The user's choices with new ones instead of those about this row; `None` if a link cannot hold them.
-    fn choosing(&self, row: &Row, added: &[String]) -> Option<Vec<String>> {
+    /// The value of `redis.families` with new choices instead of those about this row; `None` if a link cannot hold it.
+    fn choosing(&self, row: &Row, added: &[String]) -> Option<String> {
         let is_about_row = |text: &&String| {
             let choice = Choice::parse(text);
             row.families.iter().any(|family| choice.wish(self.family(*family)).is_some())
         };
         let added = added.iter().map(|template| choice::entry(template));
         let choices: Vec<_> = self.choices.iter().filter(|text| !is_about_row(text)).cloned().chain(added).collect();
-        (choices.len() <= MAX_FAMILY_CHOICES && choices.iter().all(|text| is_family_choice(text))).then_some(choices)
+        (choices.len() <= MAX_FAMILY_CHOICES && choices.iter().all(|text| is_family_choice(text)))
+            .then(|| choices.join(";"))
     }
 
     /// The family of one of a row's keys, and its parts. A click tags a part, or leaves the row alone if that part is tagged.
-    pub fn buttons(&self, row: &Row, key: &[u8]) -> Option<(u16, Vec<Button>)> {
+    pub fn parts(&self, row: &Row, key: &[u8]) -> Option<(u16, Vec<FamilyPart>)> {
         let key = self.profile.locate(key)?;
         let family = &self.profile.families[key.family];
         let current = self.tag_of(&key).map(|tag| tag.range);
-        let button = |part: parts::Part| {
+        let (name, mut end) = (&key.bare.name, 0);
+        let describe = |part: parts::Part| {
             let variable = family.variables.iter().find(|variable| variable.part == part.range);
             let tag = variable.map_or(part.range, |variable| self.tag_around(family, variable));
             // A tag that is wider than its part has a button for each part.
@@ -208,9 +233,20 @@ impl Plan {
                 (true, false) => None,
                 (false, _) => Some(self.entries_for(key.family, &tag)),
             };
-            let is_variable = variable.is_some_and(|variable| !variable.is_time);
-            Button { range, is_tagged, is_variable, choices: added.and_then(|added| self.choosing(row, &added)) }
+            FamilyPart {
+                separator: label(&name[replace(&mut end, range.end)..range.start]),
+                text: label(&name[range]),
+                is_tagged,
+                is_variable: variable.is_some_and(|variable| !variable.is_time),
+                value: added.and_then(|added| self.choosing(row, &added)),
+            }
         };
-        Some((key.family as u16, parts::split(&family.template).into_iter().map(button).collect()))
+        let mut parts: Vec<_> = parts::split(&family.template).into_iter().map(describe).collect();
+        parts.extend((end < name.len()).then(|| FamilyPart { text: label(&name[end..]), ..FamilyPart::default() }));
+        if let (Some(prefix), Some(first)) = (self.prefix(key.family as u16), parts.first_mut()) {
+            first.separator.insert(0, ':');
+            parts.insert(0, FamilyPart { text: prefix.into(), is_tagged: true, ..FamilyPart::default() });
+        }
+        Some((key.family as u16, parts))
     }
 }

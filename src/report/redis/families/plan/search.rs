@@ -9,10 +9,10 @@ use alloc::{
 use core::{cmp::Reverse, ops::Range};
 
 use crate::{
-    redis::{hashed_part, recording::Unit},
+    redis::recording::Unit,
     report::redis::families::{
         NAME,
-        entities::{Family, Profile},
+        entities::{Family, Located},
         is_placeholder, parts, with_placeholders,
     },
 };
@@ -27,22 +27,11 @@ type Run = Range<usize>;
 /// The run of each family of a set.
 pub(super) type Runs = BTreeMap<usize, Run>;
 
-pub(super) struct Key {
-    hashed: Vec<u8>,
-    pub family: usize,
-    /// Without braces.
-    name: Vec<u8>,
-    /// The length of each variable's value.
-    lengths: Vec<usize>,
-}
+pub(super) type Key = Located<'static>;
 
-impl Key {
-    /// `None` if its family is not profiled.
-    pub fn locate(profile: &Profile, key: &[u8]) -> Option<Self> {
-        let located = profile.locate(key)?;
-        let lengths = located.holes().map(|hole| hole.len()).collect();
-        Some(Self { hashed: hashed_part(key).into(), family: located.family, name: located.bare.name.into(), lengths })
-    }
+/// The part of a key that Redis hashes today.
+fn hashed(Key { bare, .. }: &Key) -> &[u8] {
+    bare.tag.clone().map_or(&bare.name, |tag| &bare.name[tag])
 }
 
 /// The criteria of a tag, the most important first. The greater tag is better.
@@ -71,7 +60,7 @@ struct Set<'a> {
 #[derive(Clone, Copy)]
 pub(super) struct Search<'a> {
     pub families: &'a [Family],
-    /// Those of the recording.
+    /// Those of the recording; `None` if its family is not profiled.
     pub keys: &'a [Option<Key>],
 }
 
@@ -82,8 +71,8 @@ impl<'a> Search<'a> {
 
     /// Keys that share a slot by chance do not count.
     pub fn works(&self, unit: &Unit) -> bool {
-        let first = self.keys_of(unit).next().map(|key| &key.hashed);
-        self.keys_of(unit).all(|key| Some(&key.hashed) == first)
+        let first = self.keys_of(unit).next().map(hashed);
+        self.keys_of(unit).all(|key| Some(hashed(key)) == first)
     }
 
     /// Whether the keys of a unit get the same tag.
@@ -105,11 +94,7 @@ impl<'a> Search<'a> {
 
     /// A key's text in a run of its family.
     fn text<'k>(&self, key: &'k Key, run: &Run) -> &'k [u8] {
-        let variables = || self.families[key.family].variables.iter().zip(&key.lengths);
-        let offset = |at: usize| {
-            at + variables().filter(|(variable, _)| variable.at < at).map(|(_, length)| length - 1).sum::<usize>()
-        };
-        key.name.get(offset(run.start)..offset(run.end)).unwrap_or_default()
+        key.bare.name.get(key.range(&self.families[key.family], run)).unwrap_or_default()
     }
 
     pub fn has_variable(&self, family: usize, run: &Run) -> bool {
@@ -176,7 +161,7 @@ impl<'a> Search<'a> {
         let first_keys = || set.units.iter().filter_map(|unit| self.keys_of(unit).next());
         let values: BTreeSet<_> = first_keys().map(|key| self.text(key, &runs[&key.family])).collect();
         let keeps_tags = first_keys()
-            .any(|key| self.families[key.family].has_tags && self.text(key, &runs[&key.family]) == key.hashed);
+            .any(|key| self.families[key.family].has_tags && self.text(key, &runs[&key.family]) == hashed(key));
         let has_id = family
             .variables
             .iter()
