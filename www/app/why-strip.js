@@ -84,7 +84,7 @@ export class WhyStrip {
   /** @type {Now | null} */
   #now = null;
   /** The widths and content that were last fitted. */
-  #fitted = '';
+  #fitted = { text: '', widths: '' };
   /** The room for each key; `undefined` if they are whole. @type {number | undefined} */
   #keyColumns;
   /** The id of the key that it follows. @type {number | null} */
@@ -144,15 +144,16 @@ export class WhyStrip {
   #fit(why, now) {
     // A shortened key also depends on the other keys, so it can change while `why` stays.
     this.#render(why, now, this.#keyColumns);
-    const layout = () => `${this.#steps.clientWidth} ${this.#title.offsetWidth} ${this.#steps.textContent}`;
-    if (layout() === this.#fitted) return;
+    const widths = () => `${this.#steps.clientWidth} ${this.#title.offsetWidth}`;
+    // Reading the widths forces a layout, which new text would need again.
+    if (this.#steps.textContent === this.#fitted.text && widths() === this.#fitted.widths) return;
     for (const { omits, kafka, redis } of STAGES) {
       setAttribute(this.#steps, 'data-omits', omits);
       if (this.#keyColumns) this.#render(why, now);
       if (this.#overflow > 0) this.#shortenKeys(why, now, now.report.settings.panel === 'redis' ? redis : kafka);
       if (this.#overflow === 0) break;
     }
-    this.#fitted = layout();
+    this.#fitted = { text: this.#steps.textContent, widths: widths() };
   }
 
   /** Shortens the keys until the line fits, or they have `minColumns`. @param {Why} why @param {Now} now @param {number} minColumns */

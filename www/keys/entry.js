@@ -146,11 +146,11 @@ export class Entry {
 
   /** Draws what is typed, and filters the list. */
   #draft() {
-    const { text, isKey } = this.search;
+    const { text, isKey, isLookup } = this.search;
     this.#actions.draft(isKey ? text : '');
     this.#showIssue('');
     // The list follows only if the searched text has changed.
-    if (this.#listing?.search === text && this.#now) this.showListing(this.#listing, this.#now);
+    if (this.#listing?.search === text && this.#now) this.showListing({ ...this.#listing, isLookup }, this.#now);
   }
 
   /** @param {string} issue why the text was not added */
@@ -174,10 +174,10 @@ export class Entry {
   /** A pattern like the key that is being typed; empty if there is none to offer. */
   get #like() {
     const [actions, text] = [this.#actions, this.input.value];
-    if (classify(actions, text).kind !== 'key' || listedKeys(text).length > 0) return '';
+    const isSearch = this.#listing?.isLookup || (this.#listing?.length && this.#listing.total > FEW);
+    if (isSearch || classify(actions, text).kind !== 'key' || listedKeys(text).length > 0) return '';
     const like = actions.parseLine(text)?.like ?? '';
-    const isSearch = this.search.isLookup || (this.#listing?.length && this.#listing.total > FEW);
-    return !isSearch && classify(actions, like, true).kind === 'pattern' ? like : '';
+    return classify(actions, like, true).kind === 'pattern' ? like : '';
   }
 
   /** Takes what was entered before the engine arrived, in order. @param {import('../element/early-input.js').Entered[]} entered */
@@ -298,16 +298,16 @@ export class Entry {
 
   /** Says what the list has found for the text. @param {import('./listing.js').Listing} listing @param {Now} now */
   showListing(listing, now) {
-    const [{ draft, total }, { words }] = [listing, now];
+    const [{ draft, total, isLookup }, { words }] = [listing, now];
     [this.#listing, this.hasDraft] = [listing, draft !== null];
     const [like, { example, typed }] = [this.#like, now.state.scenario];
-    const hasHelp = example ? typed.length > 0 : !this.#isStart && !this.search.isLookup && !now.report.observed;
+    const hasHelp = example ? typed.length > 0 : !this.#isStart && !isLookup && !now.report.observed;
     this.#offer.update(like, hasHelp, words);
     // Tab goes from the input to the offer.
     this.#choose.hidden = like !== '' || !now.can.reader;
     const typedKey = this.#actions.parseLine(this.input.value)?.key ?? '';
     setText(this.#hint, words.text(this.#hintId(listing, now), { n: total, key: typedKey }));
-    this.#place.update(listing, this.search.isLookup, now);
+    this.#place.update(listing, isLookup, now);
     this.#correction.update(this.input.value, words);
   }
 }

@@ -164,18 +164,19 @@ export class KeyList {
 
   /** Filters the list, if the text in the input has changed. @param {Now} now */
   followInput(now) {
-    if (this.#entry.search.text === this.#filters.text) return;
-    const listing = this.update(now);
+    const { search } = this.#entry;
+    if (search.text === this.#filters.text) return;
+    const listing = this.update(now, search);
     if (listing?.text) this.#actions.announce(`${now.words.text('list.found')} ${this.#count(listing, now)}`);
     // Withdraws the count of the first letters.
     else if (listing?.search) this.#actions.announce('');
   }
 
   /** @param {Now} now */
-  update(now) {
+  update(now, search = this.#entry.search) {
     if (this.#entry.awaitedPattern) this.closeEditor();
     this.#now = now;
-    const [search, selection, last] = [this.#entry.search, now.selection ?? '', this.#filters];
+    const [selection, last] = [now.selection ?? '', this.#filters];
     const isSelectionNewer = search.text === last.text && (selection !== last.selection || last.isSelectionNewer);
     this.#filters = { text: search.text, selection, isSelectionNewer };
     const { nameColumns = 0, isWeighted } = this.#actions.keys({}) ?? {};
@@ -337,8 +338,7 @@ export class KeyList {
   }
 
   /** Offers to add a key that Enter only looks up. @param {Listing} listing @param {Now} now */
-  #showAdd({ known, draft }, { report, words, can }) {
-    const { text, isLookup } = this.#entry.search;
+  #showAdd({ known, draft, search: text, isLookup }, { report, words, can }) {
     const needsReader = report.settings.columns.length > 1 && !can.reader;
     this.#add.hidden = !isLookup || needsReader || text === '' || known !== null;
     const [before, after] = words.text('list.add').split('{key}');

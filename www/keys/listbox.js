@@ -54,7 +54,9 @@ export class Listbox {
   #active = null;
   /** @type {[marked: Set<number>, pinned: number | null]} */
   #marks = [new Set(), null];
-  element = el('ul', { role: 'listbox', class: 'keylist', id: freshId(), tabindex: 0 });
+  /** Has the height of all rows. A custom property on the list would restyle each of them. */
+  #spacer = el('div', { 'aria-hidden': 'true' });
+  element = el('ul', { role: 'listbox', class: 'keylist', id: freshId(), tabindex: 0 }, this.#spacer);
 
   /** @param {import('../element/controller.js').Context} context */
   constructor({ actions, signal }) {
@@ -215,7 +217,7 @@ export class Listbox {
       this.#rows = source.rows(this.#first, Math.min(to + overscan, source.length));
       this.#fill(source);
     }
-    list.style.setProperty('--height', `${height}px`);
+    this.#spacer.style.height = `${height}px`;
     for (const [at, item] of [...list.querySelectorAll('li')].entries())
       item.style.top = `${(this.#first + at) * size - position + top}px`;
   }
@@ -229,7 +231,7 @@ export class Listbox {
       this.#actions.bytes,
       source.now.report,
     );
-    while (list.children.length > rows.length) list.lastElementChild?.remove();
+    for (const item of this.#items.slice(rows.length)) item.element.remove();
     for (const [at, key] of rows.entries()) {
       const item = (this.#items[at] ??= new Row());
       item.update(key, source, lookalikes.get(key.row.id));

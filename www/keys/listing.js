@@ -47,6 +47,7 @@ export function listingOf(actions, now, search, isSelectionNewer, columns) {
     /** What is in the input, and the part of it that filters the list. */
     search: search.text,
     text,
+    isLookup: search.isLookup,
     /** The name of the selection, if its keys are listed. */
     selection: query.selection && name,
     isFiltered: Boolean(text || query.selection),

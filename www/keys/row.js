@@ -1,6 +1,6 @@
 // The cells of one key in the list: its name, its weight, and where it goes. They are kept, and only their text changes.
 
-import { el, setAttribute, setSign, setText } from '../ui/dom.js';
+import { el, setAttribute, setText, sign } from '../ui/dom.js';
 import { keyNode } from '../ui/said.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -56,6 +56,8 @@ export class NameCell {
 export class PlaceCells {
   #places = [el('b'), el('b')];
   #icon = el('span', { class: 'icon' });
+  /** The signs that it has shown. Hiding one takes a third of the time of replacing it. @type {Map<string, SVGElement>} */
+  #signs = new Map();
   #parent;
 
   /** @param {HTMLElement} parent the element that they are the last children of */
@@ -65,7 +67,7 @@ export class PlaceCells {
 
   /** @param {ListedKey | null} key @param {Columns} columns @param {Now} now */
   update(key, columns, now) {
-    const { places, sign } = placesOf(key, columns, now);
+    const { places, sign: outcome } = placesOf(key, columns, now);
     const cells = [this.#places[0], this.#icon, this.#places[1]];
     const shown = [0, 1, cells.length][places.length];
     for (const [at, cell] of cells.entries()) {
@@ -76,7 +78,8 @@ export class PlaceCells {
       setText(this.#places[side], text);
       setAttribute(this.#places[side], 'data-uncertain', isUncertain);
     }
-    setSign(this.#icon, sign);
+    if (outcome && !this.#signs.has(outcome)) this.#signs.set(outcome, this.#icon.appendChild(sign(outcome)));
+    for (const [name, { style }] of this.#signs) style.visibility = name === outcome ? '' : 'hidden';
   }
 }
 
