@@ -594,7 +594,7 @@ impl Redis {
     ///
     /// Braces in the pattern or the key are left unchanged.
     pub(crate) fn fill(pattern: &str, key: &[u8], tags: bool) -> Vec<u8> {
-        let mut out = Vec::new();
+        let mut out = Vec::with_capacity(pattern.len() + key.len());
         Self::fill_into(&mut out, pattern, key, tags);
         out
     }

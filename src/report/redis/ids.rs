@@ -20,6 +20,8 @@ const COST_PER_ROW: usize = 4;
 
 pub(crate) struct Ids {
     settings: IdSettings,
+    /// The text before and after the id in each pattern.
+    affixes: Vec<[Vec<u8>; 2]>,
     listed: Counter,
     /// The Redis keys without a listed id, by their first part.
     unrelated: Counter,
@@ -75,9 +77,8 @@ impl Ids {
     }
 
     pub fn in_pattern(&self, name: &[u8]) -> Option<Range<usize>> {
-        self.settings.patterns.iter().find_map(|pattern| {
-            let (prefix, suffix) = pattern.split_once(PLACEHOLDER)?;
-            let id = name.strip_prefix(prefix.as_bytes())?.strip_suffix(suffix.as_bytes())?;
+        self.affixes.iter().find_map(|[prefix, suffix]| {
+            let id = name.strip_prefix(&prefix[..])?.strip_suffix(&suffix[..])?;
             self.contains(id).then_some(prefix.len()..prefix.len() + id.len())
         })
     }
@@ -157,8 +158,10 @@ impl Progress {
     fn start(is_id: Vec<bool>, settings: IdSettings) -> Option<Self> {
         let (all, count) = (0..is_id.len(), is_id.iter().filter(|is_id| **is_id).count());
         let fits = count * settings.patterns.len() + (all.len() - count) <= MAX_TAGGED_KEYS;
+        let affixes = settings.patterns.iter().filter_map(|pattern| pattern.split_once(PLACEHOLDER));
+        let affixes = affixes.map(|(prefix, suffix)| [prefix.into(), suffix.into()]).collect();
         let names = (count > 0 && fits).then(|| Names {
-            ids: Arc::new(Ids { settings, listed: Counter::default(), unrelated: Counter::default() }),
+            ids: Arc::new(Ids { settings, affixes, listed: Counter::default(), unrelated: Counter::default() }),
             all: Rc::new(Table::new([""])),
             others: Rc::new(Table::new([""])),
             input_rows: Vec::new(),
