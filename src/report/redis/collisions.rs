@@ -10,6 +10,9 @@ use crate::{
     scenario::Table,
 };
 
+/// Gives the new name for a row and its key.
+type NewName<'a> = &'a dyn Fn(usize, &[u8]) -> Cow<[u8]>;
+
 #[derive(Default)]
 pub(super) struct Collisions {
     remaining: Range<usize>,
@@ -20,12 +23,12 @@ pub(super) struct Collisions {
 }
 
 impl Collisions {
-    /// `new_name` gets each row and its key. `cache_key` identifies it.
+    /// `cache_key` identifies `new_name`.
     pub fn of<Key: PartialEq>(
         (job, cache_key): (&'static Job<Key, Self>, Key),
         rows: &Table,
         budget: &Budget,
-        new_name: &dyn Fn(usize, &[u8]) -> Cow<[u8]>,
+        new_name: NewName,
     ) -> Resumable<Rc<Self>> {
         let start = || Ok(Self { remaining: 0..rows.len(), ..Self::default() });
         job.run((rows.cache(), cache_key), budget, start, |Self { remaining, names, first_rows, pairs }| {
