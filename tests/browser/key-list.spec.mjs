@@ -158,3 +158,25 @@ test('a search lists what it found first, and names the partition of the text as
   await expect(page.getByText('Not found. As a new key:')).toBeVisible();
   await expect(page.locator('.draft-places b')).toHaveText(await draft.locator('b').textContent());
 });
+
+test('a row that is reused shows only the sign of its new key', async ({ page }) => {
+  await openTenants(page);
+  const seen = new Set();
+  for (const text of ['tenant-1', 'tenant-2', 'tenant-3']) {
+    await input(page).fill(text);
+    await expect(options(page).first()).toContainText(text);
+    const rows = await options(page).evaluateAll((items) =>
+      items.map((item) => ({
+        partitions: [...item.querySelectorAll('b')].map((cell) => cell.textContent),
+        signs: [...item.querySelectorAll('.sign')]
+          .filter((sign) => sign.checkVisibility({ visibilityProperty: true }))
+          .map((sign) => sign.classList[1]),
+      })),
+    );
+    for (const { partitions, signs } of rows) {
+      expect(signs).toEqual([partitions[0] === partitions[1] ? 'on' : 'off']);
+      seen.add(signs[0]);
+    }
+  }
+  expect(seen).toEqual(new Set(['on', 'off']));
+});
