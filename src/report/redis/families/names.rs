@@ -181,7 +181,7 @@ impl Search {
                 _ if is_id(position + 1) => Kind::BeforeId,
                 _ => Kind::Free,
             };
-            hash = hash.rotate_left(1) ^ seahash::hash(&text[end..part.range.end]);
+            hash = hash.rotate_left(1) ^ seahash::hash(&text[end..part.range.end]) ^ part.range.start as u64;
             let known = self.prefixes.len();
             let (length, is_id) = (part.range.end as u32, part.id.as_ref() == Some(&part.range));
             let new =

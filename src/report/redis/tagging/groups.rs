@@ -13,7 +13,7 @@ use core::{cmp::Reverse, ops::Range};
 use super::{Listing, Rename, Selector};
 use crate::{
     cache::{Budget, Job, Resumable},
-    order::{OrderBy, tree_of},
+    order::OrderBy,
     redis::{Slot, cluster::Cluster},
     report::counter::Counter,
     report::redis::{
@@ -205,25 +205,26 @@ pub(in crate::report::redis) struct Renamed {
 impl Rename {
     /// The same, except for the keys that would get the name of another. Only a list with tags can have any.
     pub(super) fn without_collisions(self, rows: &Table, groups: &Groups, budget: &Budget) -> Resumable<Self> {
+        type Keys = BTreeSet<Vec<u8>>;
         // One for each position of the switch.
         static COLLISIONS: Job<Rename, Collisions> = Job::with_cache_size(2);
-        static COLLIDING: Job<Rename, Arc<BTreeSet<Vec<u8>>>> = Job::with_cache_size(2);
+        static COLLIDING: Job<Rename, (Range<usize>, Arc<Keys>)> = Job::with_cache_size(2);
         if groups.tagged == 0 || self == Self::Keep {
             return Ok(self);
         }
-        let find = || {
-            let collisions = Collisions::of((&COLLISIONS, self.clone()), rows, budget, &|row, key| {
-                self.apply_in_row(Some(row), key)
-            })?;
-            let changed = |row: usize| key_at(rows, row).filter(|key| self.apply_in_row(Some(row), key) != *key);
-            // An unchanged key takes its name first. An id's name is assumed, so it overwrites nothing.
-            let keys = collisions.pairs.iter().filter_map(|[first, later]| changed(*later).or_else(|| changed(*first)));
-            let is_of_id =
-                |key: &[u8]| matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(key).is_some());
-            Ok(Arc::new(tree_of(keys.filter(|key| !is_of_id(key)).map(Vec::from))))
-        };
-        let colliding = Arc::clone(&*COLLIDING.once((rows.cache(), self.clone()), budget, 0, find)?);
-        Ok(if colliding.is_empty() { self } else { Self::Except(Box::new(self), colliding) })
+        let at = (&COLLISIONS, self.clone());
+        let pairs = &Collisions::of(at, rows, budget, &|row, key| self.apply_in_row(Some(row), key))?.pairs;
+        let changed = |row: usize| key_at(rows, row).filter(|key| self.apply_in_row(Some(row), key) != *key);
+        let is_of_id = |key: &[u8]| matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(key).is_some());
+        let start = || Ok((0..pairs.len(), Arc::default()));
+        let done = COLLIDING.run((rows.cache(), self.clone()), budget, start, |(remaining, colliding)| {
+            budget.scan(remaining, COST_PER_KEY, |range| {
+                // An unchanged key takes its name first. An id's name is assumed, so it overwrites nothing.
+                let keys = pairs[range].iter().filter_map(|[first, later]| changed(*later).or_else(|| changed(*first)));
+                Arc::make_mut(colliding).extend(keys.filter(|key| !is_of_id(key)).map(Vec::from));
+            })
+        })?;
+        Ok(if done.1.is_empty() { self } else { Self::Except(Box::new(self), Arc::clone(&done.1)) })
     }
 }
 
