@@ -109,7 +109,7 @@ pub(crate) fn slots_of(text: &[u8], mut keys: impl Iterator<Item = Range<usize>>
 fn narrow_to_tags(text: &[u8], keys: &mut [Range<usize>]) -> bool {
     let (start, end) = (keys[0].start, keys[keys.len() - 1].end);
     let (mut nth, mut tag, mut has_tags) = (0, None, false);
-    for at in Found::new(&text[start..end], [[b'{', b'}']]) {
+    for at in Found::new(&text[start..end], [*b"{}"]) {
         let at = start + at;
         while keys.get(nth).is_some_and(|key| key.end <= at) {
             (nth, tag) = (nth + 1, None);

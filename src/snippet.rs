@@ -171,7 +171,7 @@ impl<'a> States<'a> {
             format!("<p class=\"cp-title\"><b>{}</b></p>\n", escape(title))
         };
         let key = self.reports[self.current].yours.as_ref().filter(|_| self.takes_key);
-        let key = key.map(|yours| format!(" data-cp-yours=\"{}\"", escape(&yours.key))).unwrap_or_default();
+        let key = key.map_or_default(|yours| format!(" data-cp-yours=\"{}\"", escape(&yours.key)));
         format!("<div class=\"{classes}\" lang=\"{}\"{theme}{key}>\n{title}", words.lang().id())
     }
 }

@@ -56,7 +56,7 @@ pub fn svg(chart: Chart, report: &Report, look: &Look) -> String {
 
 /// Like [`svg`], for any drawing.
 pub(crate) fn render(drawing: Drawing, report: &Report, look: &Look) -> String {
-    elements(drawing, report, look).map(|body| finish(&body, look)).unwrap_or_default()
+    elements(drawing, report, look).map_or_default(|body| finish(&body, look))
 }
 
 fn size(look: &Look) -> (u32, u32) {

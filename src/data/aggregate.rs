@@ -97,7 +97,7 @@ impl Gatherer {
         let chosen = choice.columns.get(..Choice::COLUMNS).unwrap_or(&choice.columns);
         let name = |&column: &u32| {
             let column = shape.columns.get(column as usize);
-            column.map(|column| column.name.clone()).unwrap_or_default()
+            column.map_or_default(|column| column.name.clone())
         };
         // Of an object only the chosen fields are taken, so their places are among those.
         let mut names: Vec<String> = Vec::new();
@@ -112,7 +112,7 @@ impl Gatherer {
             })
         };
         let column = |place: &u32| shape.columns.get(*place as usize);
-        let label = |place: &u32| column(place).map(|column| column.label.clone()).unwrap_or_default();
+        let label = |place: &u32| column(place).map_or_default(|column| column.label.clone());
         let key = shape.choice.columns.first();
         let is_binary = shape.coding.base64
             || matches!(shape.form, Form::KcatLength | Form::ConsumerRecord)
@@ -125,7 +125,7 @@ impl Gatherer {
             missing: (!shape.coding.optional).then_some(Code::FieldMissing),
             labels: chosen.iter().map(label).collect(),
             has_na: chosen.iter().map(|at| shape.sight.is_none() && column(at).is_some_and(|one| one.has_na)).collect(),
-            style: choice.weight.as_ref().and_then(column).map(|column| column.style).unwrap_or_default(),
+            style: choice.weight.as_ref().and_then(column).map_or_default(|column| column.style),
             has_nulls: shape.has_nulls,
             may_be_scan: shape.may_be_scan && choice.weight.is_none(),
             columns: chosen.iter().map(&mut place).collect(),

@@ -67,7 +67,7 @@ impl Reading {
     /// Summarizes a table that was read with this schema and column selection.
     pub fn of(shape: &Shape, choice: &Choice, table: &Table) -> Self {
         let column = |&place: &u32| {
-            let name = shape.columns.get(place as usize).map(|column| column.name.clone()).unwrap_or_default();
+            let name = shape.columns.get(place as usize).map_or_default(|column| column.name.clone());
             ReadColumn { place, name }
         };
         let cut = table.notes.iter().find(|note| note.code == Code::KeyCut);

@@ -156,7 +156,7 @@ impl Prefixed<'_> {
 
     fn words(self, count: usize) -> Option<Self> {
         let skip = |text, _| Some(str::trim_start(text).split_once(char::is_whitespace).map_or("", |(_, rest)| rest));
-        Some(Self { text: (0..count).try_fold(self.text, skip)?, ..self }).filter(|_| !self.text.starts_with('$'))
+        (!self.text.starts_with('$')).then_some(Self { text: (0..count).try_fold(self.text, skip)?, ..self })
     }
 }
 

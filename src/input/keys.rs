@@ -331,7 +331,7 @@ impl Sample {
         if self.has_column(&["level", "severity", "log.level", "logger", "logger_name"])
             && self.has_column(&["msg", "message"])
         {
-            return Some(TextKind::Log).filter(|_| self.key_meaning() != Meaning::Key);
+            return (self.key_meaning() != Meaning::Key).then_some(TextKind::Log);
         }
         let is_rows = if !self.is_consistent() || rows == 0 {
             // Truncated or too long: the reader says which, if these are rows.

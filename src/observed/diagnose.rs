@@ -350,15 +350,15 @@ impl Diagnosis {
                 .iter()
                 .map(|source| [source.kind.id().into(), source.name(Field::Group).into()])
                 .collect(),
-            topic: topic.map(|topic| topic.name.clone()).unwrap_or_default(),
+            topic: topic.map_or_default(|topic| topic.name.clone()),
             members: group.and_then(|group| group.members),
             idle: group.and_then(|group| group.idle),
             interval: observations.interval,
             assignors: case.assignment.iter().flat_map(|assignment| &assignment.matching).map(|one| one.id()).collect(),
-            group_type: group.map(|group| group.kind).unwrap_or_default(),
+            group_type: group.map_or_default(|group| group.kind),
             consumer_library: group.and_then(|group| group.library),
             first_partitions: client_ids::first_partitions(&observations.topics),
-            client_ids: group.map(|group| group.client_ids.clone()).unwrap_or_default(),
+            client_ids: group.map_or_default(|group| group.client_ids.clone()),
             fingerprint: group.and_then(|group| group.fingerprint.clone()),
             live_master: redis.masters.iter().map(|master| &master.address).find(|at| redis.is_reachable(at)).cloned(),
             has_other_databases: redis.has_other_databases(),

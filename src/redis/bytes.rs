@@ -17,7 +17,7 @@ pub(super) fn parts(line: &[u8]) -> Vec<&[u8]> {
 
 /// The word at that place; the empty one where there is none.
 pub(super) fn word(words: &[Vec<u8>], place: usize) -> &[u8] {
-    words.get(place).map(Vec::as_slice).unwrap_or_default()
+    words.get(place).map_or_default(Vec::as_slice)
 }
 
 /// Digits without a plus, blanks or zeros in front, with a minus or not, within 64 bits: the server's `string2ll`.

@@ -227,7 +227,7 @@ impl Client {
             (Batch::OneNode(_) | Batch::FirstNode(_), None) => on_one_node,
             (Batch::FirstNode(class), Some((slot, owner))) => {
                 let owner = owner.and_then(|owner| cluster.masters.get(usize::from(owner)));
-                let address = owner.map(|master| master.address.as_str()).unwrap_or_default();
+                let address = owner.map_or_default(|master| master.address.as_str());
                 Outcome::Passed(format!("{class}: MOVED {} {address}", slot.get()))
             }
         }

@@ -22,14 +22,14 @@ pub(crate) fn undeclared_key(words: &[Vec<u8>]) -> Option<Vec<u8>> {
 
 /// The keys of a script's calls. A key built from a variable is skipped.
 pub(crate) fn accessed_keys(words: &[Vec<u8>]) -> Vec<Vec<u8>> {
-    let operands = Eval::of(words).map(|eval| eval.operands()).unwrap_or_default();
+    let operands = Eval::of(words).map_or_default(|eval| eval.operands());
     operands.into_iter().filter(Operand::is_known_key).map(|one| one.value).collect()
 }
 
 /// Whether one of a script's calls has keys in several slots, which a cluster rejects on any master.
 #[cfg(feature = "say")]
 pub(crate) fn has_cross_slot_call(words: &[Vec<u8>]) -> bool {
-    Eval::of(words).map(|eval| eval.calls()).unwrap_or_default().iter().any(|call| {
+    Eval::of(words).map_or_default(|eval| eval.calls()).iter().any(|call| {
         let mut slots = call.iter().filter(|one| one.is_known_key()).map(|one| slot(&one.value));
         slots.next().is_some_and(|first| slots.any(|other| other != first))
     })

@@ -190,7 +190,7 @@ pub struct Fix {
 
 #[expect(clippy::ref_option, clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference to the field")]
 fn id_or_empty<S: serde::Serializer>(topic: &Option<TopicId>, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.serialize_str(&topic.map(TopicId::id).unwrap_or_default())
+    serializer.serialize_str(&topic.map_or_default(TopicId::id))
 }
 
 impl Fix {

@@ -113,7 +113,7 @@ fn diagnose(scenario: &Scenario, producers_a: Option<&Found>) -> Diagnosis {
     let is_topic_a = |topic: &ObservedTopic| topic.name.is_empty() || topic.name == scenario.a.name;
     // `assumed` lists the settings that the user has not given.
     let user_chose_client = !scenario.assumed.contains(&Setting::Client(TopicId::A));
-    let producer_clients = producers_a.map(identified_clients).unwrap_or_default();
+    let producer_clients = producers_a.map_or_default(identified_clients);
     let chosen_client = |topic: &ObservedTopic| -> Option<String> {
         if user_chose_client && is_topic_a(topic) { Some(scenario.a.client.id().into()) } else { None }
     };

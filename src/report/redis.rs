@@ -260,7 +260,7 @@ pub(super) fn report(
         example: example.as_ref().map(row_of),
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),
         masters: current.load.master_rows(&cluster, &owners),
-        slots: placements.map(|_| current.load.busiest_slots(&owners, &key_of)).unwrap_or_default(),
+        slots: placements.map_or_default(|_| current.load.busiest_slots(&owners, &key_of)),
         tags: by_strategy.strategies(&current.load, &cluster, &owners, placements),
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),

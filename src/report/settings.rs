@@ -192,7 +192,7 @@ pub(super) fn report(scenario: &Scenario, link_text: &str, selected_row: Option<
         steps: scenario.consumers.steps_text(),
         step: scenario.consumers.step as u32,
         masters: scenario.redis.masters,
-        layout: scenario.redis.layout.as_ref().map(layout::write).unwrap_or_default(),
+        layout: scenario.redis.layout.as_ref().map_or_default(layout::write),
         tags: scenario.redis_for_ids().map_or(redis.tags, |for_ids| for_ids.tags),
         pattern_a: redis.pattern_a.clone(),
         pattern_b: redis.pattern_b.clone(),

@@ -268,7 +268,7 @@ mod tests {
         assert!(catalog::NAMES.iter().all(|(package, name)| names::library_name(package) == *name));
         for row in CLIENTS {
             assert!(row.spelling.is_none() || catalog::resolve(row.id).is_some(), "{}", row.id);
-            let suggested = row.language.map(|language| clients_of_language(language.names[0])).unwrap_or_default();
+            let suggested = row.language.map_or_default(|language| clients_of_language(language.names[0]));
             assert!(suggested.into_iter().all(|id| catalog::client_id(id).is_ok()), "{}", row.id);
         }
     }

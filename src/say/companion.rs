@@ -166,8 +166,8 @@ mod tests {
         assert_eq!(captions("v1:"), ["alignment: 9 of 10 keys misaligned", "load! Partition 0 of A: 54%"]);
         assert_eq!(captions("v1:panel=load"), ["alignment: 9 of 10 keys misaligned", "mapping: 1 of 10 keys matching"]);
         assert_eq!(captions("v1:topics=1"), ["load! Partition 0 has 54%"]);
-        assert!(captions("v1:panel=consumers").is_empty());
-        assert!(captions("v1:topics=1&workload=uniform&keys=100&events=1000").is_empty());
+        assert_eq!(captions("v1:panel=consumers"), [""; 0]);
+        assert_eq!(captions("v1:topics=1&workload=uniform&keys=100&events=1000"), [""; 0]);
     }
 
     #[test]

@@ -192,7 +192,7 @@ pub(super) fn continued(voice: &Voice, mut start: Text, separator: &str, sentenc
 
 /// Whether a text starts with a topic, a client, a product, or an identifier such as `RangeAssignor`.
 fn starts_with_name(voice: &Voice, text: &str) -> bool {
-    let first_word = |text: &str| text.split([' ', ',', ':', '’']).next().map(String::from).unwrap_or_default();
+    let first_word = |text: &str| text.split([' ', ',', ':', '’']).next().map_or_default(String::from);
     let word = first_word(text);
     let topics = (0..voice.report.settings.topics as usize).map_while(TopicId::new);
     let mut names = topics

@@ -37,7 +37,7 @@ impl Voice<'_> {
             self.words.lang().id(),
             html(&result),
             html(&details),
-            table.map(|table| self.html_table(&table)).unwrap_or_default(),
+            table.map_or_default(|table| self.html_table(&table)),
         )
     }
 

@@ -122,7 +122,7 @@ fn null_keys_in(voice: &Voice, load: Overall) -> Text {
         PlacementKind::Refused | PlacementKind::NotText | PlacementKind::Skipped => "noKey.refused",
         PlacementKind::NotComputed => "noKey.not-computed",
     };
-    let partition = null_keys.partition.map(|partition| partition.to_string()).unwrap_or_default();
+    let partition = null_keys.partition.map_or_default(|partition| partition.to_string());
     voice.message_with(id, &values![weight = voice.words.weight(null_keys.weight), n = partition])
 }
 

@@ -136,7 +136,7 @@ impl Voice<'_> {
     /// ```
     #[doc(hidden)]
     pub fn risks(&self, fix: &str) -> Vec<String> {
-        find_fix(self, fix).map(|fix| fix.risks).unwrap_or_default()
+        find_fix(self, fix).map_or_default(|fix| fix.risks)
     }
 
     /// A headline that says what a fix would change, by comparing this report with `after`.
@@ -155,7 +155,7 @@ impl Voice<'_> {
     /// ```
     #[doc(hidden)]
     pub fn preview(&self, after: &Report, fix: &str) -> Sentence {
-        let edits = find_fix(self, fix).map(|fix| fix.set).unwrap_or_default();
+        let edits = find_fix(self, fix).map_or_default(|fix| fix.set);
         // "With salting, …" or "With this fix, …"
         let fix_name = self.plain_message(if edits.iter().any(adds_salt) { "preview.salt" } else { "preview.fix" });
         preview::headline(self, after, fix_name)
@@ -329,7 +329,7 @@ impl Voice<'_> {
             cluster_output::caveats(self),
             sample::caveats(self),
             if self.report.load.has_patterns { self.message("assumed.patterns") } else { Text::default() },
-            self.report.load.shares_scaled_from.map(scaled).unwrap_or_default(),
+            self.report.load.shares_scaled_from.map_or_default(scaled),
             assumed::caveat(self),
         ])
     }

@@ -102,7 +102,7 @@ pub(super) const DEFAULT: PanelText = PanelText {
 };
 
 fn chart_alt_text(voice: &Voice, chart_id: &str) -> String {
-    ChartKind::from_id(chart_id).map(|chart| chart::alt_text(voice, chart)).unwrap_or_default()
+    ChartKind::from_id(chart_id).map_or_default(|chart| chart::alt_text(voice, chart))
 }
 
 /// Whether a diagnosis of pasted output from a cluster's tools takes the panel's place.

@@ -77,7 +77,7 @@ impl<'a> Voice<'a> {
             is_conditional: false,
             is_in_page: false,
             followed: None,
-            client_ids: report.observed.as_ref().map(|diagnosis| diagnosis.client_ids.clone()).unwrap_or_default(),
+            client_ids: report.observed.as_ref().map_or_default(|diagnosis| diagnosis.client_ids.clone()),
         }
     }
 

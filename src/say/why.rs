@@ -167,7 +167,7 @@ fn to_partition(voice: &Voice, topic: TopicId, key: Option<&str>, steps: &TraceS
         topic: if voice.report.is_single() { "" } else { topic.select("A", "B") },
         step,
         unit: String::new(),
-        result: steps.partition.map(|partition| partition.to_string()).unwrap_or_default(),
+        result: steps.partition.map_or_default(|partition| partition.to_string()),
     };
     WhyBranch { keys: Vec::from([voice.words.key(key)]), function, hash, ends: Vec::from([end]) }
 }

@@ -50,7 +50,7 @@ pub(crate) fn write(cluster: &Cluster) -> String {
         out.push('@');
         write_ranges(&master.ranges, &mut out);
         for open in cluster.open.iter().filter(|open| open.from == Some(number)) {
-            let to = open.to.map(|to| name(cluster, to)).unwrap_or_default();
+            let to = open.to.map_or_default(|to| name(cluster, to));
             for part in [",", &open.slot.get().to_string(), "->-", &to] {
                 out.push_str(part);
             }

@@ -119,7 +119,7 @@ pub(super) fn read_rate(field: &str, text: &str, issues: &mut Vec<Issue>) -> Opt
 }
 
 pub(super) fn rate_text(rate: Option<Weight>) -> String {
-    rate.map(|rate| rate.to_string()).unwrap_or_default()
+    rate.map_or_default(|rate| rate.to_string())
 }
 
 impl Plan {

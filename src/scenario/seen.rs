@@ -51,7 +51,7 @@ impl Seen {
     /// without a valid partition is skipped, with an issue for the link field `field`.
     pub fn new(table: Table, field: &str, issues: &mut Vec<Issue>) -> Self {
         let width = table.columns().len();
-        let text = |row, column| table.cell(row, column).map(<[u8]>::to_vec).unwrap_or_default();
+        let text = |row, column| table.cell(row, column).map_or_default(<[u8]>::to_vec);
         let is_whole = |row: &usize| partition(&table, *row).is_some();
         if !(0..table.len()).all(|row| is_whole(&row)) {
             for row in (0..table.len()).filter(|row| !is_whole(row)) {

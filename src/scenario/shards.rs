@@ -88,7 +88,7 @@ impl Shards {
         let shards: Vec<Shard> = given.iter().map(|(shard, _)| *shard).collect();
         match next {
             None => Ok((if is_equal(&shards, count) { Self::default() } else { Self(shards) }, count)),
-            Some(_) => Err(("shards-apart", shards.last().map(|shard| id(shard.number)).unwrap_or_default())),
+            Some(_) => Err(("shards-apart", shards.last().map_or_default(|shard| id(shard.number)))),
         }
     }
 

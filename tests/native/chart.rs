@@ -411,7 +411,7 @@ fn marks_are_hit_where_they_are_drawn() {
     ];
     for (chart, x, y, id) in unvr.into_iter().chain(others) {
         let (_, hits) = record(chart, &reported("v1:", None), &Told("").look(chart, WIDE));
-        assert_eq!(hits.at(x, y).map(Pick::id).unwrap_or_default(), id, "{} at {x} {y}", chart.id());
+        assert_eq!(hits.at(x, y).map_or_default(Pick::id), id, "{} at {x} {y}", chart.id());
     }
 }
 
@@ -420,7 +420,7 @@ fn a_step_leads_down_the_lanes_and_over_to_the_other_topic() {
     let (_, hits) = record(Chart::Mapping, &reported("v1:", None), &Told("").look(Chart::Mapping, WIDE));
     let step = |from: Option<&str>, step| {
         let from = from.map(|id| Pick::from_id(id).expect("pick"));
-        hits.step(from.as_ref(), step).map(Pick::id).unwrap_or_default()
+        hits.step(from.as_ref(), step).map_or_default(Pick::id)
     };
     assert_eq!(step(None, Step::Next), "partition:a:0:0");
     assert_eq!(step(Some("partition:a:0:0"), Step::Next), "key:0");

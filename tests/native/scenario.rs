@@ -136,7 +136,7 @@ fn verdicts_take_the_first_rule_that_decides() {
     assert_eq!(read("v1:b=6", None).verdict.id, "aligned");
     assert_eq!(read("v1:rows=UNVR", None).verdict.id, "aligned-by-luck");
     assert_eq!(read("v1:rows=", None).verdict.id, "count-differs");
-    assert!(read("v1:b=6", None).verdict.fixes.is_empty());
+    assert_eq!(read("v1:b=6", None).verdict.fixes, []);
 }
 
 #[test]
@@ -298,7 +298,7 @@ fn presets_from_reports_show_what_was_reported() {
     assert_eq!(sarama.iter().map(|place| place.0).collect::<Vec<_>>(), [5, 0, 7, 8, 4, 5]);
     assert_eq!(sarama.last(), Some(&(5, 8)));
     assert_eq!(places("confluent-kafka-dotnet-1729"), [(13, 12)]);
-    assert!(preset::ALL.iter().filter(|preset| preset.source.is_some()).count() == 9);
+    assert_eq!(preset::ALL.iter().filter(|preset| preset.source.is_some()).count(), 9);
 }
 
 /// The verdict's id, and the lights that are off.

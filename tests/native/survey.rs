@@ -99,7 +99,7 @@ fn verdict(change: impl Fn(u64, String, u32) -> (Option<String>, u32)) -> JoinVe
 #[test]
 fn null_keys_break_a_join_unless_they_are_strays() {
     let with_nulls =
-        |is_null: fn(u64) -> bool| verdict(|age, key, partition| (Some(key).filter(|_| !is_null(age)), partition));
+        |is_null: fn(u64) -> bool| verdict(|age, key, partition| ((!is_null(age)).then_some(key), partition));
     assert_eq!(with_nulls(|age| age % 10 < 3), JoinVerdict::FormatsDiffer);
     assert_eq!(with_nulls(|age| age == 7), JoinVerdict::Aligned);
 }
@@ -235,7 +235,7 @@ fn a_hot_key_that_ended_is_a_dated_note() {
     assert!(said(&ended).contains("acme was hot on partition") && said(&ended).contains("ended between"));
     assert!(hot_until(0).hot_key().is_some());
     // A pause of two minutes is no end.
-    assert!(!hot_until(2).problems().is_empty());
+    assert_ne!(hot_until(2).problems().len(), 0);
 }
 
 #[test]

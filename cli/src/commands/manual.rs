@@ -41,7 +41,7 @@ pub fn man_page() -> Result {
 
 /// The titled blocks that follow the options in `--help`, as preformatted sections.
 fn epilogue(command: &Command, heading: &str, out: &mut Vec<u8>) -> io::Result<()> {
-    let text = command.get_after_long_help().or(command.get_after_help()).map(ToString::to_string).unwrap_or_default();
+    let text = command.get_after_long_help().or(command.get_after_help()).map_or_default(ToString::to_string);
     for (title, body) in text.split("\n\n").filter_map(|block| block.split_once(":\n")) {
         let body = body.replace('\\', r"\e").replace('-', r"\-").replace('\'', r"\(aq");
         writeln!(out, "{heading} {}\n.nf\n{body}\n.fi", title.to_uppercase())?;

@@ -56,7 +56,7 @@ pub fn text(table: &SaidTable, values: &[f64]) -> String {
     let mut bars = values.iter().map(|value| bar(value / largest));
     for (cells, row) in shown.iter().zip(&table.rows) {
         let lines_up = |at: usize| {
-            let pieces = row.cells.get(at).map(Text::pieces).unwrap_or_default();
+            let pieces = row.cells.get(at).map_or_default(Text::pieces);
             pieces.iter().any(|piece| matches!(piece, Piece::LinesUp { .. }))
         };
         // A cell may have several lines, one under the other.

@@ -41,7 +41,7 @@ fn a_pattern_gives_the_same_numbers_as_its_keys_in_a_file() {
         });
         assert_eq!(of_pattern["keys"]["distinct"], 500, "{question}");
         assert!(of_pattern == of_file, "{question}");
-        assert!(out(&format!("{described} --csv"), None) == out(&format!("{listed} --csv"), Some(keys.as_bytes())));
+        assert_eq!(out(&format!("{described} --csv"), None), out(&format!("{listed} --csv"), Some(keys.as_bytes())));
     }
 }
 

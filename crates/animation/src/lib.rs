@@ -31,7 +31,7 @@ impl Animation {
     /// If the pixels are not of the animation's size.
     pub fn add(&mut self, rgba: &[u8], delay: u16) -> Result<(), EncodingError> {
         assert_eq!(rgba.len(), 4 * self.width * self.height);
-        let pixels: Vec<Rgb> = rgba.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect();
+        let pixels: Vec<Rgb> = rgba.as_chunks::<4>().0.iter().map(|pixel| [pixel[0], pixel[1], pixel[2]]).collect();
         let changed: Vec<usize> = (0..pixels.len()).filter(|&at| self.previous.get(at) != Some(&pixels[at])).collect();
         let (left, width) = extent(changed.iter().map(|at| at % self.width));
         let (top, height) = extent(changed.iter().map(|at| at / self.width));

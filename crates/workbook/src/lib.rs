@@ -122,7 +122,7 @@ fn csv(book: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<(String, usize), Fa
 
 /// How many digits a number has at least: `00042` has the format `00000`.
 fn digits(style: &Style) -> usize {
-    let format = style.number_format.as_ref().map(|format| format.format_code.as_str()).unwrap_or_default();
+    let format = style.number_format.as_ref().map_or_default(|format| format.format_code.as_str());
     if format.bytes().all(|sign| sign == b'0') { format.len().min(255) } else { 0 }
 }
 

@@ -208,7 +208,7 @@ impl Grid {
 /// How long the bar is that a text begins with, 0 where there is none; `|` stands within fields where others part them.
 fn other_bar(text: &[u8]) -> usize {
     let Some(first) = text.get(..3) else { return 0 };
-    if BARS.as_bytes().chunks_exact(3).any(|bar| bar == first) { 3 } else { 0 }
+    if BARS.as_bytes().as_chunks::<3>().0.iter().any(|bar| bar == first) { 3 } else { 0 }
 }
 
 fn has_other_bars(text: &[u8]) -> bool {

@@ -78,7 +78,7 @@ fn reply(line: &[u8], cells: &mut Cells) {
         return push(b"", cells);
     }
     if value.starts_with(b"\"") {
-        let Some([text]) = typed::words(value).map(|words| <[_; 1]>::try_from(words).ok()).unwrap_or_default() else {
+        let Some([text]) = typed::words(value).map_or_default(|words| <[_; 1]>::try_from(words).ok()) else {
             return;
         };
         return cells.push(&text, Empty::Text);

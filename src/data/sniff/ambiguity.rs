@@ -178,7 +178,7 @@ impl Evidence<'_> {
     /// The first line with `…` for the cells of unused columns, which may hold personal data or credentials.
     fn without_unused(&self, line: &str) -> String {
         let Shape { choice, sight, .. } = self.shape;
-        let metadata = sight.map(|sight| sight.columns()).unwrap_or_default();
+        let metadata = sight.map_or_default(|sight| sight.columns());
         let is_used =
             |place| choice.columns.contains(&place) || choice.weight == Some(place) || metadata.contains(&Some(place));
         let (mut shown, mut rest) = (String::new(), line);

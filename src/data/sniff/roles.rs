@@ -127,10 +127,10 @@ pub(super) fn assign(
         detected_sight.filter(|_| foreign.is_none())
     };
 
-    let runner_up = ranking.runner_up(sight.map(|sight| sight.columns()).unwrap_or_default()).filter(|_| is_key_open);
+    let runner_up = ranking.runner_up(sight.map_or_default(|sight| sight.columns())).filter(|_| is_key_open);
     // Records from a topic already have their key.
     let is_table = schema.is_none() && sight.is_none() && width > 1 + usize::from(reserved.is_some());
-    let alternatives = key.filter(|_| is_table).map(|key| ranking.alternatives(key)).unwrap_or_default();
+    let alternatives = key.filter(|_| is_table).map_or_default(|key| ranking.alternatives(key));
     let is_key_guessed = is_table && is_key_open && ranking.is_guess();
     let is_open =
         |doubt: &Doubt| weight == Some(doubt.column) && options.weight.is_none() && options.partition.is_none();
@@ -142,7 +142,7 @@ pub(super) fn assign(
     Roles {
         keys: choice.columns,
         weight,
-        candidates: key.map(|key| candidates(key, &alternatives)).unwrap_or_default(),
+        candidates: key.map_or_default(|key| candidates(key, &alternatives)),
         alternatives,
         is_key_guessed,
         is_weight_guessed,

@@ -253,7 +253,7 @@ impl<'a> Redis<'a> {
     }
 
     pub fn load(&self, address: &str) -> Load {
-        self.loads.iter().find(|(known, _)| *known == address).map(|(_, load)| *load).unwrap_or_default()
+        self.loads.iter().find(|(known, _)| *known == address).map_or_default(|(_, load)| *load)
     }
 
     /// The mean number of keys of the masters with slots; `None` unless there are several, and all of them were counted.

@@ -162,8 +162,7 @@ impl ObservedTopic {
 
     /// Adds the facts of one source. Returns `false` if some end offsets rose and others fell.
     pub(super) fn add(&mut self, facts: &[&Fact], time: Option<u64>) -> bool {
-        let get =
-            |field| facts.iter().find(|fact| fact.field == field).map(|fact| fact.values.clone()).unwrap_or_default();
+        let get = |field| facts.iter().find(|fact| fact.field == field).map_or_default(|fact| fact.values.clone());
         let (ends, lag) = (get(Field::EndOffsets), get(Field::Lag));
         for fact in facts {
             let count = if fact.field == Field::PartitionCount { fact.at(0) } else { Some(fact.values.len() as u64) };

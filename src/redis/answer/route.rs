@@ -77,7 +77,7 @@ impl Connection<'_> {
     /// Adds the slot and the address to the name of a redirection.
     pub(super) fn redirect(&self, answer: &Answer, text: &mut Vec<u8>) {
         let master = answer.master.and_then(|master| self.cluster.masters.get(usize::from(master)));
-        let address = master.map(|master| master.address.as_str()).unwrap_or_default();
+        let address = master.map_or_default(|master| master.address.as_str());
         let slot = answer.slot.map_or(0, Slot::get);
         text.extend_from_slice(format!(" {slot} {address}").as_bytes());
     }

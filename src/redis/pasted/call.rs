@@ -186,7 +186,7 @@ fn string(text: &[u8]) -> Option<(Vec<u8>, &[u8])> {
     let (&quote, after) = text.split_first().filter(|(quote, _)| b"\"'`".contains(quote))?;
     let (inside, rest) = after.split_at(closing(after, quote)?);
     let value = match quote {
-        b'`' => Some(inside.to_vec()).filter(|_| !inside.windows(2).any(|pair| pair == b"${")),
+        b'`' => (!inside.windows(2).any(|pair| pair == b"${")).then(|| inside.to_vec()),
         _ => typed::words(text.get(..inside.len() + 2)?)?.pop(),
     };
     Some((value?, rest.get(1..)?))

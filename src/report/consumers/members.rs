@@ -67,9 +67,7 @@ impl<'a> Members<'a> {
             // With a weight of 1 for each partition, a consumer's load is its number of partitions.
             partition_counts: replay.assigned.loads(&replay.group, &|_| 1),
             partitions_of_a_and_b: partitions_by_consumer(owners, group_size),
-            heaviest_keys: placements
-                .map(|placements| heaviest_keys(placements, owners, group_size))
-                .unwrap_or_default(),
+            heaviest_keys: placements.map_or_default(|placements| heaviest_keys(placements, owners, group_size)),
         }
     }
 

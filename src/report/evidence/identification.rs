@@ -63,7 +63,7 @@ pub(super) fn run(tester: &Tester, scenario: &Scenario, topic: &Topic) -> Resuma
     found.fitting = ranking.perfect_fit_count();
     found.by_chance = ranking.chance_of_lucky_match() * f64::from(summary.keyed_records);
     let observed_key =
-        rows.first().and_then(|row| seen.key_and_partition(*row as usize)).map(|(key, _)| key).unwrap_or_default();
+        rows.first().and_then(|row| seen.key_and_partition(*row as usize)).map_or_default(|(key, _)| key);
     found.candidates = candidates(tester, topic, &producers, &ranking, observed_key)?;
 
     // For each producer, the rows that it explains.

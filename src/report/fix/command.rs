@@ -50,7 +50,7 @@ pub(crate) const RECORD_FORMAT: &str = r"%K\t%k\t%p\t%o\t%T\n";
 
 /// The command that prints the key, partition, offset and timestamp of a topic's last records, in every partition or in one.
 pub(crate) fn sample(topic: &str, partition: Option<&str>) -> String {
-    let partition = partition.map(|partition| format!(" -p {partition}")).unwrap_or_default();
+    let partition = partition.map_or_default(|partition| format!(" -p {partition}"));
     format!(
         "kcat -b localhost:9092 -C -t {topic}{partition} -o -1000 -X auto.offset.reset=earliest -e -f '{RECORD_FORMAT}'"
     )

@@ -70,7 +70,7 @@ pub(super) fn count(traffic: &Traffic, load: &TopicLoad) -> Option<Units> {
     let (marked, marked_columns) = if load.hot_keys.is_empty() {
         let heaviest = (0..data.columns().len()).filter_map(|column| commonest(vec![column])).max();
         let hot = heaviest.filter(|(sum, ..)| *sum as f64 >= HOT * mean);
-        hot.map(|(_, value, columns)| (vec![value], columns)).unwrap_or_default()
+        hot.map_or_default(|(_, value, columns)| (vec![value], columns))
     } else {
         let hot = traffic.heaviest_first().take(load.hot_keys.len());
         (hot.map(|key| traffic.key_bytes(&key).to_vec()).collect(), key_columns.clone())

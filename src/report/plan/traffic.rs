@@ -178,7 +178,7 @@ impl Traffic {
         let total: f64 = (0..keys.len()).map(|row| keys.weight(row).thousandths() as f64).sum();
         let excess_factor = (total / MAX_TOTAL_WEIGHT) as u64;
         // The bit length of the factor, so that 2 to this power exceeds it. It is 0 if the total is already below the limit.
-        let shift = u64::BITS - excess_factor.leading_zeros();
+        let shift = excess_factor.bit_width();
         let unnamed_key_column = "";
         Self {
             topic,

@@ -310,7 +310,7 @@ impl Word {
 impl CommandRow {
     /// The command's name in lower case; empty if the line could not be parsed.
     pub(crate) fn name(&self) -> String {
-        self.words.first().map(Word::text).unwrap_or_default().to_ascii_lowercase()
+        self.words.first().map_or_default(Word::text).to_ascii_lowercase()
     }
 
     /// Whether it is a blocking command without a number in the place of its timeout.

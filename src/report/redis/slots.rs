@@ -155,7 +155,7 @@ impl SlotsByStrategy {
         if self.is_literal {
             return Vec::new();
         }
-        let first_key = placements.and_then(Placements::first_in_input).map(|key| label(key.key)).unwrap_or_default();
+        let first_key = placements.and_then(Placements::first_in_input).map_or_default(|key| label(key.key));
         let input_keys = placements.map_or(0, |placements| placements.keys);
         vec![
             self.no_tag.load.tag_row(TagOption::NoTag, String::new(), cluster, owners),

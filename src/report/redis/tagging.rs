@@ -407,7 +407,7 @@ impl WhatIf {
             slot: renamed.spreads[index as usize].slot(),
             members: self.members(rows, &groups.members[&index]),
         };
-        let (patterns, more_patterns) = listing.as_ref().map(|one| one.patterns(&self.rename)).unwrap_or_default();
+        let (patterns, more_patterns) = listing.as_ref().map_or_default(|one| one.patterns(&self.rename));
         let mut report = TaggingReport {
             is_on: self.is_on,
             part: part.id(),
@@ -415,8 +415,7 @@ impl WhatIf {
             parts: pinned_key
                 .as_deref()
                 .or(plan.example())
-                .map(|key| key_parts::split(key, &self.rename, [part, preselected]))
-                .unwrap_or_default(),
+                .map_or_default(|key| key_parts::split(key, &self.rename, [part, preselected])),
             renamed: renamed.changed,
             without_part: groups.without_part,
             collisions: self.rename.collisions(),
@@ -425,8 +424,7 @@ impl WhatIf {
             rows: groups.listed.iter().copied().map(group).collect(),
             families: listing
                 .as_ref()
-                .map(|listing| listing.report(rows, groups, (&cluster, owners), &group))
-                .unwrap_or_default(),
+                .map_or_default(|listing| listing.report(rows, groups, (&cluster, owners), &group)),
             patterns,
             more_patterns,
             more_families: listing.as_ref().map_or(0, |listing| listing.more),

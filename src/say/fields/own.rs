@@ -93,7 +93,7 @@ fn topic_clause(voice: &Voice, id: TopicId, client: Option<Dependency>, clause: 
         (Some(true), Clause::AfterHeadline) => "own.of.assumed",
     };
     let count = NumberPiece::input(voice, Setting::Partitions(id), topic.partitions);
-    let client = client.map(|client| Text::from(client_menu(voice, client, topic.client))).unwrap_or_default();
+    let client = client.map_or_default(|client| Text::from(client_menu(voice, client, topic.client)));
     voice.plural_message(
         message,
         &values![topic = voice.shorten(topic.name), a = count.piece, client = client],

@@ -40,7 +40,7 @@ pub(super) fn for_fix(voice: &Voice, fix: &Fix) -> [(&'static str, Value); 17] {
         // "Increase {topic} to {n} partitions", "Salt every {key} into …"
         topic = changed_topics(voice, fix),
         pair = super::scope::pair(voice),
-        n = fix.partitions.map(|count| words.count(count)).unwrap_or_default(),
+        n = fix.partitions.map_or_default(|count| words.count(count)),
         key = new_key_name(voice, fix),
         // "Salt {keys} into {buckets} buckets", "… append a bucket number to {keyList} …"
         keys = salt::keys(voice, fix),

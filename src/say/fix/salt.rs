@@ -66,7 +66,7 @@ pub(super) fn remaining_problem(voice: &Voice, fix: &Fix) -> Text {
         .or_else(|| skew_after(voice, fix)?.ratio)
         .filter(|ratio| is_uneven(*ratio, Subject::Partitions));
     let say = |ratio| voice.message_with("fix.load.remains", &values![ratio = voice.words.ratio(Some(ratio))]);
-    ratio.map(say).unwrap_or_default()
+    ratio.map_or_default(say)
 }
 
 /// That a bucket would have the name of a key; empty if none would.
@@ -74,9 +74,7 @@ pub(super) fn collision(voice: &Voice, fix: &Fix) -> Text {
     let salted = voice.report.load.salted_keys.iter().find(|salted| salted.edits == fix.edits);
     let buckets = new_setting(fix, "salt").parse().unwrap_or(0);
     let taken = salted.and_then(|salted| salted.taken.as_ref()).filter(|(bucket, _)| *bucket < buckets);
-    taken
-        .map(|(_, key)| voice.message_with("fix.salt.taken", &values![key = voice.words.key(Some(key))]))
-        .unwrap_or_default()
+    taken.map_or_default(|(_, key)| voice.message_with("fix.salt.taken", &values![key = voice.words.key(Some(key))]))
 }
 
 /// The note that replaces a salt under a join. The page has it beside its button.

@@ -100,7 +100,7 @@ pub(crate) fn all(voice: &Voice) -> Vec<Way> {
         let fix = offered.iter().find(|fix| !fix.edits.is_empty() && (&fix.edits, fix.rank) == (&said.set, said.rank));
         Way {
             fix: said.clone(),
-            result: fix.map(|fix| result(voice, fix)).unwrap_or_default(),
+            result: fix.map_or_default(|fix| result(voice, fix)),
             risks: said.risks.clone(),
             is_costly: fix.is_some_and(|fix| fix.adds_partitions() || fix.is_salt()),
         }

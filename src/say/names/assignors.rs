@@ -52,7 +52,7 @@ pub(crate) fn assignor_short(id: &str) -> String {
     let endings = ["PartitionAssignor", "Assignor", "Assigner", "GroupBalancer"];
     let name = endings.iter().find_map(|ending| library.name.strip_suffix(ending)).unwrap_or(library.name);
     let client = if library.client == BROKER { "Broker" } else { library_name(library.client) };
-    let version = replaced_in_version(library).map(|version| format!(" < {version}")).unwrap_or_default();
+    let version = replaced_in_version(library).map_or_default(|version| format!(" < {version}"));
     // Some libraries, such as Sarama, write this name as one lower-case word.
     let name = lowercase_words(name).replace("roundrobin", "round robin");
     format!("{client}{version} {name}")

@@ -164,9 +164,8 @@ fn subject(voice: &Voice) -> String {
     let Some(diagnosis) = voice.report.observations() else { return String::new() };
     let Some(view) = chart_view(voice) else { return voice.words.text("observed.view.observed") };
     let charted_columns = view.bars();
-    let unit = |index: usize| {
-        charted_columns.get(index).map(|column| labels::unit(&voice.words, &column.unit)).unwrap_or_default()
-    };
+    let unit =
+        |index: usize| charted_columns.get(index).map_or_default(|column| labels::unit(&voice.words, &column.unit));
     let by_row = labels::by_row(voice, view.row_kind, &diagnosis.topic);
     // "Observed {first} (top) and {second} (bottom) {by}", or "Observed {first} {by}"
     let id = if charted_columns.len() > 1 { "observed.chart.two" } else { "observed.chart" };

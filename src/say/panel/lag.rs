@@ -109,7 +109,7 @@ pub(in crate::say) fn assumed_rates(voice: &Voice) -> Vec<String> {
 fn caveat(voice: &Voice) -> Text {
     let has_old_backlog = matches!(modeled_answer(voice.report), LagAnswer::Drains | LagAnswer::Stays);
     let messages = simulation(voice.report).and_then(|_| PlanMessages::new(voice));
-    messages.map(|messages| messages.caveat(&[(has_old_backlog, "plan.lag.old")])).unwrap_or_default()
+    messages.map_or_default(|messages| messages.caveat(&[(has_old_backlog, "plan.lag.old")]))
 }
 
 fn why_not_simulated(messages: &PlanMessages) -> Sentence {

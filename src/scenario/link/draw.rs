@@ -47,7 +47,7 @@ impl From<Drawn> for Draw {
 impl Draw {
     /// How a scenario's data is drawn, or would be.
     pub(crate) fn of(scenario: &Scenario) -> Self {
-        scenario.drawn.map(Self::from).unwrap_or_default()
+        scenario.drawn.map_or_default(Self::from)
     }
 
     pub(super) fn read(&mut self, field: &str, value: &str, issues: &mut Vec<Issue>) {

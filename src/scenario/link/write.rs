@@ -45,7 +45,7 @@ pub fn write(scenario: &Scenario) -> (String, bool) {
     let mut complete = topics::write(&mut out, scenario, MAX_ROWS);
     observed::write(&mut out, scenario);
     let data = scenario.literal_data();
-    let [patterns, shares] = scenario.described().map(|one| description::write(&one.description)).unwrap_or_default();
+    let [patterns, shares] = scenario.described().map_or_default(|one| description::write(&one.description));
     // Observations and patterns come without the example keys.
     let has_default_rows = if scenario.observed.is_empty() && patterns.is_empty() {
         !scenario.is_own && *data == standard.data
@@ -110,16 +110,16 @@ pub fn write(scenario: &Scenario) -> (String, bool) {
     out.put("redis.command", &command, redis.command.is_none() || !fits);
     out.put("redis.node", &redis.node.unwrap_or(0).to_string(), redis.node.is_none());
     out.text("redis.server", redis.server.id(), usual.server.id());
-    out.text("redis.client", redis.client.map(|client| client.id).unwrap_or_default(), "");
+    out.text("redis.client", redis.client.map_or_default(|client| client.id), "");
     let view = &scenario.view;
     out.text("panel", view.panel.id(), Panel::default().id());
-    out.text("by", view.measure.map(Measure::id).unwrap_or_default(), "");
-    out.text("slots", &view.slots.map(slots_text).unwrap_or_default(), "");
+    out.text("by", view.measure.map_or_default(Measure::id), "");
+    out.text("slots", &view.slots.map_or_default(slots_text), "");
     out.text("trace.view", scenario.trace.view.id(), TraceView::default().id());
     for (field, key) in [("trace.compare", &scenario.trace.compare), ("yours", &scenario.yours), ("pin", &view.pin)] {
         out.put(field, &encode(key.as_deref().unwrap_or_default(), PLAIN), key.is_none());
     }
-    out.text("lang", view.lang.map(Lang::id).unwrap_or_default(), "");
+    out.text("lang", view.lang.map_or_default(Lang::id), "");
     out.text("theme", view.theme.id(), Theme::default().id());
     // Last, because a later field is no longer assumed.
     let assumed = scenario.assumed.iter().map(|one| one.field()).collect::<Vec<_>>().join(",");
@@ -136,7 +136,7 @@ fn write_reading_and_tags(out: &mut Fields, scenario: &Scenario, rows: usize) {
     let is_long = scenario.reading() == Reading::Auto && rows > SMALL_LIST as usize;
     out.put("redis.typed", &encode(&redis.typed_lines, PLAIN), !is_long || redis.typed_lines.is_empty());
     out.text("redis.tags", redis.tagging.is_on.map_or("", |is_on| if is_on { "on" } else { "off" }), "");
-    out.text("redis.part", &redis.tagging.part.map(Part::id).unwrap_or_default(), "");
+    out.text("redis.part", &redis.tagging.part.map_or_default(Part::id), "");
     for (field, entries) in
         [("redis.families", &redis.tagging.family_choices), ("redis.linked", &redis.tagging.linked_families)]
     {
@@ -147,7 +147,7 @@ fn write_reading_and_tags(out: &mut Fields, scenario: &Scenario, rows: usize) {
 
 fn write_replay(out: &mut Fields, Replay { story, store, rollout, backlog, step }: &Replay) {
     out.text("story", story.id(), Story::default().id());
-    out.text("lookup", store.map(Store::id).unwrap_or_default(), "");
+    out.text("lookup", store.map_or_default(Store::id), "");
     out.text("rollout", rollout.id(), Rollout::default().id());
     for (field, number) in [("backlog", backlog), ("records.step", step)] {
         out.put(field, &number.unwrap_or(0).to_string(), number.is_none());
@@ -165,7 +165,7 @@ pub(super) fn write_command(scenario: &Scenario) -> (String, bool) {
 
 /// The same of a layout.
 pub(super) fn write_layout(scenario: &Scenario) -> (String, bool) {
-    let layout = scenario.redis.layout.as_ref().map(layout::write).unwrap_or_default();
+    let layout = scenario.redis.layout.as_ref().map_or_default(layout::write);
     let fits = layout.len() <= MAX_TEXT;
     (encode(layout.as_bytes(), LAYOUT), fits)
 }

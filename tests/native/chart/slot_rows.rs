@@ -271,7 +271,7 @@ fn above_forty_keys_a_share_that_tags_change_is_shown_before_and_after() {
         texts.into_iter().filter_map(|(text, _)| Some(text.split_once(" → ")?.1.to_owned())).collect::<Vec<_>>()
     };
     assert_eq!(changes(&keys), ["0%", "80%", "20%"]);
-    assert!(changes(&keys[..40]).is_empty());
+    assert_eq!(changes(&keys[..40]), [""; 0]);
 }
 
 #[test]

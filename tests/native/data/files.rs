@@ -366,7 +366,7 @@ fn plain_keys_are_counted_as_all_others_are() {
     for at in 0..5_000_usize {
         // Runs of plain keys of every length, and everything else between them.
         let key = if at % 97 < 60 { format!("k-{}", at * at % 499) } else { keys[at % keys.len()].to_owned() };
-        text.extend(key.bytes().chain([b'\n']));
+        text.extend(key.bytes().chain(*b"\n"));
     }
     let gather = |shape, choice, size, seed| {
         let mut gatherer = Gatherer::new(shape, choice).with_seed(seed);

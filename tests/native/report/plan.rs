@@ -278,7 +278,7 @@ proptest! {
     #[test]
     fn an_increase_earns_its_place(weights in prop::collection::vec(2..500_u32, 3..40), count in 1..16_u32, members in 1..9_u32, stable: bool, capacity in prop::option::of(100..900_u32)) {
         let keys = rows(weights.iter().enumerate().map(|(index, weight)| format!("k{index},{weight}")));
-        let rates = capacity.map(|capacity| format!("&rate=1000&capacity={capacity}")).unwrap_or_default();
+        let rates = capacity.map_or_default(|capacity| format!("&rate=1000&capacity={capacity}"));
         let keys_are = if stable { "stable" } else { "changing" };
         let plan = plan(&format!("{keys}&a={count}&members={members}&plan.keys={keys_are}{rates}"));
         let (now, then) = (plan.current.unwrap(), plan.recommended);

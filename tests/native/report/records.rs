@@ -151,7 +151,7 @@ proptest! {
         pin in prop::option::of(0..500_u32),
         rollout in select(Rollout::ALL),
     ) {
-        let pin = pin.map(|key| format!("&pin={key}")).unwrap_or_default();
+        let pin = pin.map_or_default(|key| format!("&pin={key}"));
         let (after, way) = (before + added, rollout.id());
         let fields = format!("topics=1&a={before}&change={after}&backlog={backlog}&rows={rows}&{group}&rollout={way}{pin}");
         let (scenario, (_, records)) = (link::read(&fields, None).0, replay(&fields));

@@ -191,9 +191,9 @@ fn a_part_is_tagged_only_if_the_new_name_has_it_in_braces() {
         let report = own(keys, fields);
         tagging(&report).parts.iter().filter(|part| part.is_tagged).map(|part| part.text.clone()).collect::<Vec<_>>()
     };
-    assert!(tagged("jobs:pending;mail", "redis.tags=on").is_empty());
+    assert_eq!(tagged("jobs:pending;mail", "redis.tags=on"), [""; 0]);
     assert_eq!(tagged("jobs:pending;mail", "redis.tags=on&redis.part=2"), ["pending"]);
-    assert!(tagged("cart:{17};user:{17}", "redis.tags=off").is_empty());
+    assert_eq!(tagged("cart:{17};user:{17}", "redis.tags=off"), [""; 0]);
 }
 
 #[test]

@@ -57,7 +57,7 @@ fn the_canonical_link_keeps_the_origin_the_join_and_what_is_missing() {
     scenario.rearrange(&[TopicId::B, TopicId::A]);
     let swapped = open(&link::write(&scenario).0);
     assert_json_eq!((swapped.settings.join, swapped.settings.a.partitions, swapped.missing), ("none", 12, vec!["b"]));
-    assert!(open("v1:topics=1&rows=x&assumed=a,members").missing.is_empty());
+    assert_eq!(open("v1:topics=1&rows=x&assumed=a,members").missing, []);
 }
 
 #[test]

@@ -51,7 +51,7 @@ pub struct Figure {
 
 impl Figure {
     pub fn new(asked: Asked) -> Self {
-        let panel = asked.panel.map(|panel| format!("&panel={}", panel.id())).unwrap_or_default();
+        let panel = asked.panel.map_or_default(|panel| format!("&panel={}", panel.id()));
         let (mut scenario, issues) = link::read(&format!("{}{panel}", asked.link), None);
         scenario.take_as_given(true);
         let lang = asked.lang.or(scenario.view.lang).unwrap_or(Lang::En);
@@ -123,7 +123,7 @@ impl Figure {
     fn html(&self, pictures: &[(File, f64, f64)]) -> String {
         let voice = Voice::new(&self.whole, &self.words);
         let voice = if voice.assumed_values().plain().is_empty() { voice } else { voice.conditional() };
-        let label = escape(&self.chart.map(|chart| voice.chart_label(chart.id())).unwrap_or_default());
+        let label = escape(&self.chart.map_or_default(|chart| voice.chart_label(chart.id())));
         let picture = match (self.asked.picture, pictures) {
             (Picture::None, _) | (_, []) => String::new(),
             (Picture::Inline, [(file, ..), ..]) => inlined(&file.text, &label),

@@ -9,7 +9,7 @@ use std::time::Duration;
 const PREFIX: &str = "copartition-temporary-";
 const SUFFIX: &str = ".html";
 /// For this long, a tab that has the page open can reload it.
-const LIFETIME: Duration = Duration::from_secs(24 * 60 * 60);
+const LIFETIME: Duration = Duration::from_hours(24);
 
 /// Writes a file that only the user can read, since it has the keys, and deletes the user's expired ones.
 pub fn save_privately(page: &str) -> io::Result<PathBuf> {

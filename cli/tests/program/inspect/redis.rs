@@ -23,8 +23,7 @@ impl Node {
         let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
         let [port, bus] = listeners.map(|listener| listener.local_addr().unwrap().port().to_string());
         let folder = tempfile::tempdir().unwrap();
-        let files =
-            |options: &str| tls.map(|folder| options.replace("DIR", folder.to_str().unwrap())).unwrap_or_default();
+        let files = |options: &str| tls.map_or_default(|folder| options.replace("DIR", folder.to_str().unwrap()));
         let secure = files(&format!(
             " --port 0 --tls-port {port} --tls-cluster yes --tls-cert-file DIR/cert --tls-key-file DIR/key --tls-ca-cert-file DIR/cert"
         ));

@@ -36,7 +36,7 @@ fn check(case: &Case) -> Vec<Outcome> {
         outcomes.push(Outcome::Problem(finding.steps([Step::Restore, Step::ClusterNodes]), Confidence::Certain));
     }
     if let Some(slots) = uncovered(redis) {
-        let ranges = redis.layout.as_ref().map(crate::redis::cluster::Cluster::unowned).unwrap_or_default();
+        let ranges = redis.layout.as_ref().map_or_default(crate::redis::cluster::Cluster::unowned);
         let finding = Finding::new(FindingKind::SlotsUncovered)
             .count("slots", slots)
             .remark_if(!ranges.is_empty(), Remark::SlotRanges);

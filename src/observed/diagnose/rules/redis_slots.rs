@@ -81,7 +81,7 @@ fn statistics(case: &Case) -> Option<Outcome> {
 
 /// A recording has every slot that was touched, so the others had no traffic.
 fn monitor(case: &Case, slots: &BySlot, commands: u64) -> Option<Outcome> {
-    let stats = Some(Stats::of(&slots.values)).filter(|_| commands >= least_total(&slots.unit))?;
+    let stats = (commands >= least_total(&slots.unit)).then(|| Stats::of(&slots.values))?;
     let is_hot = stats.max * HOT_ONE_IN >= commands;
     let cluster = &case.context.cluster;
     let mut loads = vec![0_u64; cluster.masters.len()];

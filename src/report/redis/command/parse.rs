@@ -53,7 +53,7 @@ impl Parsed {
 
     /// The word at a position; empty past the end.
     pub fn bytes(&self, position: u32) -> &[u8] {
-        self.words.get(position as usize).map(Vec::as_slice).unwrap_or_default()
+        self.words.get(position as usize).map_or_default(Vec::as_slice)
     }
 
     /// The word at a position, for display.

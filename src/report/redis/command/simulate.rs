@@ -42,7 +42,7 @@ pub(super) fn run(
         is_example,
         // The selected master may have been removed from the cluster since.
         node: redis.node.filter(|node| usize::from(*node) < cluster.masters.len()),
-        client: redis.client.map(|client| client.id).unwrap_or_default(),
+        client: redis.client.map_or_default(|client| client.id),
         server: redis.server,
         more: skipped_lines,
         ..CommandReport::default()

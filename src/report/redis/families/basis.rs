@@ -36,7 +36,7 @@ impl Basis {
         }
         // A command without a list of keys has fixes instead, unless tags are asked for.
         let is_asked = is_on || scenario.command_rows().is_none();
-        let lines = scenario.redis.command.as_deref().filter(|_| is_asked).map(lookup::commands).unwrap_or_default();
+        let lines = scenario.redis.command.as_deref().filter(|_| is_asked).map_or_default(lookup::commands);
         let typed = Recording::of_commands(lines.into_iter().filter_map(|line| line.words));
         let has_split_fix = |unit: &Unit| matches!(Split::of(unit.command.as_bytes()), Some(Split::Arguments(_)));
         if typed.units.iter().any(|unit| !has_split_fix(unit)) { Self::Typed(Arc::new(typed)) } else { Self::Names }

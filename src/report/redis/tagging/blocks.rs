@@ -95,7 +95,7 @@ impl Blocks<'_> {
 
     /// The listed keys that the user's commands need in one slot. Commands that share a key are one set.
     fn sets_of_commands(&self, scenario: &Scenario) -> Vec<Vec<u32>> {
-        let lines = scenario.redis.command.as_deref().map(lookup::commands).unwrap_or_default();
+        let lines = scenario.redis.command.as_deref().map_or_default(lookup::commands);
         let Recording { keys, units, .. } = Recording::of_commands(lines.into_iter().filter_map(|line| line.words));
         if keys.len() < 2 {
             return Vec::new();

@@ -49,7 +49,7 @@ impl<'a> Template<'a> {
 
     /// Empty without a message.
     pub fn fill_optional(&self, id: Option<&str>) -> Text {
-        id.map(|id| self.fill(id)).unwrap_or_default()
+        id.map_or_default(|id| self.fill(id))
     }
 }
 

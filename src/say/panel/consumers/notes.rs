@@ -130,7 +130,7 @@ fn describe_move(voice: &Voice, row: &MoveRow) -> Text {
         (_, None) => "moves.nobody", // "{topic} {n}: consumer {from} → unassigned"
         _ => "moves.line",           // "{topic} {n}: consumer {from} → consumer {to}"
     };
-    let [from, to] = [row.from, row.to].map(|consumer| consumer.map(|number| number.to_string()).unwrap_or_default());
+    let [from, to] = [row.from, row.to].map(|consumer| consumer.map_or_default(|number| number.to_string()));
     voice.message_with(id, &values![topic = topic, n = row.partition.to_string(), from = from, to = to])
 }
 

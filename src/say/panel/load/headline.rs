@@ -226,8 +226,7 @@ fn lead(voice: &Voice, Topic { settings, load, .. }: Topic, skew: SkewKind) -> T
     };
     let hot_share = load.hot_keys.first().map(|hot| hot.share);
     let share = hot_share.filter(|_| !has_one_partition).or(load.busiest_share);
-    let key =
-        load.hot_keys.first().map(|hot| key_names::beside(voice, &hot.key, &load.hot_key_names())).unwrap_or_default();
+    let key = load.hot_keys.first().map_or_default(|hot| key_names::beside(voice, &hot.key, &load.hot_key_names()));
     voice.message_with(
         id,
         &values![
@@ -383,7 +382,7 @@ fn flink_key_groups(topic: &TopicSettings) -> Option<u32> {
 
 /// The busiest partition's number as text, so that it gets no thousands separators; empty if there is none.
 fn busiest_number(load: Overall) -> String {
-    load.busiest.map(|partition| partition.to_string()).unwrap_or_default()
+    load.busiest.map_or_default(|partition| partition.to_string())
 }
 
 fn busiest_row(load: Overall<'_>) -> Option<&PartitionRow> {

@@ -183,7 +183,7 @@ fn too_few_keys(voice: &Voice, topic: &str, identification: &Found) -> Sentence 
 fn no_partitioner_fits(voice: &Voice, topic: &str, identification: &Found) -> Sentence {
     let best = identification.candidates.first();
     let values = values![
-        client = best.map(|best| client_name(voice, best)).unwrap_or_default(),
+        client = best.map_or_default(|best| client_name(voice, best)),
         n = best.map_or(0, |best| best.explained),
         m = identification.records_with_key,
         chance = voice.words.average(identification.by_chance),
@@ -220,7 +220,7 @@ fn client_name(voice: &Voice, candidate: &Candidate) -> String {
 /// A key to look up or to send, and the client that each of its possible partitions would identify.
 fn describe_deciding_key(voice: &Voice, key: &Telling) -> Text {
     let partitions = key.places.iter().take(MAX_LISTED_PARTITIONS).map(|place| {
-        let client = place.clients.first().map(|id| names::title(id, &voice.words)).unwrap_or_default();
+        let client = place.clients.first().map_or_default(|id| names::title(id, &voice.words));
         // "partition {n} means {client}"
         voice.message_with("producer.place", &values![n = place.partition, client = client]).plain()
     });

@@ -50,7 +50,7 @@ pub(super) fn headline(voice: &Voice, records: &RecordsReport, resize: &Resize) 
         Some(_) if voice.report.is_as_given() => voice.with_variant("@would").message_with(lead, &values),
         Some(_) => conditional::under(voice, say("resize.if"), &voice.with_variant("@if").message_with(lead, &values)),
     };
-    Sentence::new(lead, explanation.map(say).unwrap_or_default())
+    Sentence::new(lead, explanation.map_or_default(say))
 }
 
 /// The time to drain the backlog, and whether that backlog is real or an example.
@@ -131,9 +131,7 @@ fn read_messages(outcome: Option<EventOutcome>, rollout: Rollout, key_stays: boo
 /// How long the backlog takes to clear with the producers stopped, and with them running. An unknown time is omitted.
 fn drain_time(voice: &Voice, resize: &Resize) -> Text {
     let duration = |id, seconds: Option<f64>| {
-        seconds
-            .map(|seconds| voice.message_with(id, &values![seconds = voice.words.amount(seconds)]))
-            .unwrap_or_default()
+        seconds.map_or_default(|seconds| voice.message_with(id, &values![seconds = voice.words.amount(seconds)]))
     };
     let while_stopped = duration("resize.drain", resize.drain_seconds);
     let while_running = if resize.is_overloaded {

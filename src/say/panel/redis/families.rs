@@ -153,7 +153,7 @@ pub(super) fn table(table: &TableBuilder) -> Table {
     let mut previous = None;
     let rows = tagging.iter().flat_map(|tagging| &tagging.patterns).map(|family| {
         let row = family.row.filter(|row| previous.replace(*row) != Some(*row));
-        let note = row.zip(tagging).map(|(row, tagging)| note(voice, &tagging.families[row])).unwrap_or_default();
+        let note = row.zip(tagging).map_or_default(|(row, tagging)| note(voice, &tagging.families[row]));
         Row::new([pattern(&family.old).into(), pattern(&family.new).into(), table.count(family.keys), note.into()])
     });
     table.build_truncated("table.redis-families", columns, rows, tagging.map_or(0, |tagging| tagging.more_patterns))

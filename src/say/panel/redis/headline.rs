@@ -79,7 +79,7 @@ fn result(voice: &Voice) -> Sentence {
             Sentence::new(voice.message("say.redis.undeclared"), why.unwrap_or_default())
         }
         RedisAnswer::CommandSpansSlots | RedisAnswer::CommandRejected => {
-            redis.command.first_rejected().map(|row| rejected(voice, row)).unwrap_or_default()
+            redis.command.first_rejected().map_or_default(|row| rejected(voice, row))
         }
         RedisAnswer::PatternsShareSlot | RedisAnswer::PatternsOverloadMaster => patterns_share_slot(voice),
         RedisAnswer::PatternsSpanSlots => patterns_span_slots(voice),

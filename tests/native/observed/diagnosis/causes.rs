@@ -162,5 +162,8 @@ fn the_last_check_of_a_cluster_counts() {
         format!(">>> Performing Cluster Check (using node 192.0.2.1:7000)\n{}{}", master(1), master(2))
     };
     let (cluster, _) = topology::read((check(["0-8191", "8192-16383"]) + &check(["0-99", "100-16383"])).as_bytes());
-    assert_eq!((&cluster.masters[0].ranges[..], &cluster.masters[1].ranges[..]), (&[0..=99][..], &[100..=16_383][..]));
+    assert_eq!(
+        [0, 1].map(|master| cluster.masters[master].ranges.clone()),
+        [0..=99, 100..=16_383].map(|range| vec![range])
+    );
 }

@@ -25,6 +25,7 @@ pub fn layouts_are_read_and_changed(servers: &Servers) {
     servers.settle();
     // The larger source gives the larger half, each from its lowest slots.
     let mut changed = servers.cluster.clone();
+    #[expect(clippy::single_range_in_vec_init, reason = "a master has a list of slot ranges")]
     let ranges = [vec![49..=5460], vec![5512..=10_922], vec![0..=48, 5461..=5511, 10_923..=16_383]];
     for (master, ranges) in changed.masters.iter_mut().zip(ranges) {
         master.ranges = ranges;

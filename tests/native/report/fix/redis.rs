@@ -45,7 +45,7 @@ fn a_transaction_is_tagged_with_every_other_use_of_its_keys_and_never_split() {
     let multi = command("WATCH cart:7\nMULTI\nDEL cart:7\nSET order:7 x\nEXEC", "");
     assert_eq!(multi.ranked(), ["tags"]);
     assert_eq!(multi.first().command, "WATCH cart:{7}\nMULTI\nDEL cart:{7}\nSET order:{7} x\nEXEC");
-    assert!(command("MSETNX a 1 b 2", "").ranked().is_empty());
+    assert_eq!(command("MSETNX a 1 b 2", "").ranked(), [""; 0]);
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn a_bare_key_gives_its_slot() {
     for text in ["session:9f8a", "CLUSTER KEYSLOT session:9f8a", "redis-cli cluster keyslot session:9f8a"] {
         assert_eq!(command(text, "").headline, "session:9f8a is in slot 12296, on master 2.");
     }
-    assert!(command("a\nb", "").verdict.lights.is_empty());
+    assert_eq!(command("a\nb", "").verdict.lights, []);
     assert_eq!(command("MULTI\nEXCE", "").verdict.id, "refused");
 }
 
