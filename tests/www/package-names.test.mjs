@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
 import { unzipSync } from "fflate";
-import ts from "typescript";
+import { API, ModuleKind, ModuleResolutionKind, ScriptTarget } from "typescript/sync";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const dist = join(root, "dist");
@@ -29,6 +29,15 @@ mkdirSync(installed, { recursive: true });
 execFileSync("tar", ["-xzf", "-", "--strip-components=1"], { cwd: installed, input: readFileSync(join(dist, tarball)) });
 
 const bundle = (contents) => build({ stdin: { contents, resolveDir: project }, bundle: true, write: false, format: "esm", logLevel: "silent" });
+
+function assertTypes(name, source) {
+  const file = join(project, name);
+  writeFileSync(file, source);
+  using api = new API();
+  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ScriptTarget.ES2022, module: ModuleKind.ESNext, moduleResolution: ModuleResolutionKind.Bundler };
+  const program = api.createProgram([file], options);
+  assert.deepEqual([...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics()].map(({ text }) => text), []);
+}
 
 test("every file that pages and links name is there", () => {
   const files = {
@@ -68,10 +77,8 @@ test("the README has its picture", () => {
 });
 
 test("TypeScript finds the declarations", () => {
-  for (const module of ["copartition", "copartition/element"]) {
-    const { resolvedModule } = ts.resolveModuleName(module, join(project, "page.ts"), { moduleResolution: ts.ModuleResolutionKind.Bundler }, ts.sys);
-    assert.equal(resolvedModule?.extension, ".d.ts", module);
-  }
+  // A module without declarations is an error under `strict`.
+  assertTypes("modules.ts", 'export { CoPartition as Defined } from "copartition"; export { CoPartition } from "copartition/element";');
 });
 
 test("a CDN that is asked for the package alone gives the script for a plain tag", () => {
@@ -86,16 +93,12 @@ test("the essay and the GIF encoder of d94ca61 keep their file names", () => {
 });
 
 test("TypeScript accepts the members and the event that d94ca61 added", () => {
-  const page = join(project, "d94ca61.ts");
-  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+  assertTypes("d94ca61.ts", `import { CoPartition } from "copartition";
     declare const figure: CoPartition;
     figure.compact = !figure.compact;
     figure.controls = "a b";
     figure.apply("a=6&b=6");
     figure.addEventListener("cp-render", (event) => event.detail);`);
-  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
-  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
 
 test("the example figures and the essay's preview cards of d84342d8 keep their file names", () => {
@@ -105,16 +108,12 @@ test("the example figures and the essay's preview cards of d84342d8 keep their f
 });
 
 test("TypeScript accepts the members that d84342d8 added", () => {
-  const page = join(project, "d84342d8.ts");
-  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+  assertTypes("d84342d8.ts", `import { CoPartition } from "copartition";
     declare const figure: CoPartition;
     figure.caption = !figure.caption;
     figure.concealed = !figure.concealed;
     figure.keyFrom = "key";
     const key: string | undefined = figure.report?.yours?.key;`);
-  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
-  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
 
 test("the files that cae56ab5 added for hosted figures keep their names", () => {
@@ -126,28 +125,20 @@ test("the files that cae56ab5 added for hosted figures keep their names", () => 
 });
 
 test("TypeScript accepts the members that cae56ab5 added", () => {
-  const page = join(project, "cae56ab5.ts");
-  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+  assertTypes("cae56ab5.ts", `import { CoPartition } from "copartition";
     declare const figure: CoPartition;
     figure.autoplay = !figure.autoplay;
     const renamed: number | undefined = figure.report?.redis.tagging?.renamed;`);
-  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
-  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
 
 test("TypeScript accepts the members that fe844d6d added", () => {
-  const page = join(project, "fe844d6d.ts");
-  ts.sys.writeFile(page, `import { CoPartition } from "copartition";
+  assertTypes("fe844d6d.ts", `import { CoPartition } from "copartition";
     declare const report: NonNullable<CoPartition["report"]>;
     const { families: [family], moreFamilies } = report.redis.tagging!;
     const [[part], [choice], [candidate]] = [family.parts, family.choices, report.load.candidates!];
     const texts: string[] = [family.template, family.state, ...family.others, part.separator, part.text, choice.name, choice.example, choice.value];
     const numbers: number[] = [moreFamilies, family.keys, family.groups, choice.groups, choice.busiestMaster ?? 0];
     const flags: boolean[] = [part.isTagged, part.isVariable, choice.isChosen, candidate.isId, candidate.isIncomplete];`);
-  const options = { strict: true, noEmit: true, skipLibCheck: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler };
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram([page], options));
-  assert.deepEqual(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n")), []);
 });
 
 test("the worker has no dynamic import, which Vite 7 and earlier cannot build", async () => {

@@ -95,7 +95,7 @@ export class Share {
   onFailure = () => {};
 
   /** @param {boolean} [open] */
-  async toggle(open = this.element.hidden) {
+  async toggle(open = Boolean(this.element.hidden)) {
     if (open) (await this.#box())?.update(this.#stage.shown());
     this.#show(open);
   }

@@ -1,15 +1,16 @@
 // Whether the use of an API is a feature test, or runs only after one has passed. Tests are matched by the API's name.
 // A `try` is no guard: its `catch` may only hide the failure.
 
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 
 const Kind = ts.SyntaxKind;
 const LOGICAL = [Kind.AmpersandAmpersandToken, Kind.BarBarToken, Kind.QuestionQuestionToken];
 const EQUAL = [Kind.EqualsEqualsEqualsToken, Kind.EqualsEqualsToken];
 const UNEQUAL = [Kind.ExclamationEqualsEqualsToken, Kind.ExclamationEqualsToken];
 
-/** @param {ts.Node} node @returns {ts.Node} */
-export const unwrapped = (node) => (ts.isParenthesizedExpression(node) ? unwrapped(node.expression) : node);
+/** The expression inside parentheses and JSDoc casts. @param {ts.Node} node @returns {ts.Node} */
+export const unwrapped = (node) =>
+  ts.isParenthesizedExpression(node) || ts.isAsExpression(node) ? unwrapped(node.expression) : node;
 
 /** @param {ts.Node} node @returns {node is ts.PrefixUnaryExpression} */
 const isNegation = (node) => ts.isPrefixUnaryExpression(node) && node.operator === Kind.ExclamationToken;
@@ -67,7 +68,7 @@ function followsTest(node, name) {
 /** Whether the code around `node` expects that it may be undefined. @param {ts.Node} node @returns {boolean} */
 function isTested(node) {
   const { parent } = node;
-  if (ts.isParenthesizedExpression(parent)) return isTested(parent);
+  if (ts.isParenthesizedExpression(parent) || ts.isAsExpression(parent)) return isTested(parent);
   if (isNegation(parent) || ts.isIfStatement(parent)) return true;
   if (ts.isConditionalExpression(parent)) return node === parent.condition;
   if (ts.isOptionalChain(parent))

@@ -1,22 +1,26 @@
 // Finds unguarded uses of globals and members that a supported browser lacks. The receiver's type identifies a member,
 // so one on a value of type `any` is missed. Syntax, options, event names and CSS are not checked.
 
-import ts from 'typescript';
+import { resolve } from 'node:path';
+
+import * as ts from 'typescript/ast';
+import { API, ModuleKind, ModuleResolutionKind, ScriptTarget } from 'typescript/sync';
 
 import { isGuarded, unwrapped } from './guards.mjs';
 import { browsersWithout, featureAt } from './support.mjs';
 
+/** @import { Checker, Symbol, Type } from 'typescript/sync' */
 /** @typedef {{file: string, line: number, api: string, browsers: string[]}} Use */
 
-/** The newest libraries, so that the results of new APIs have types too. @type {ts.CompilerOptions} */
+/** The newest libraries, so that the results of new APIs have types too. */
 const OPTIONS = {
   allowJs: true,
   checkJs: true,
   strict: true,
   noEmit: true,
-  target: ts.ScriptTarget.ESNext,
-  module: ts.ModuleKind.ESNext,
-  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  target: ScriptTarget.ESNext,
+  module: ModuleKind.ESNext,
+  moduleResolution: ModuleResolutionKind.Bundler,
   types: [],
 };
 
@@ -28,18 +32,18 @@ const RENAMED = [
   [/Constructor$/, ''],
 ];
 
-/** MDN's names for a type and its base types. @param {ts.Type} type @param {ts.TypeChecker} checker @returns {string[]} */
+/** MDN's names for a type and its base types. @param {Type} type @param {Checker} checker @returns {string[]} */
 function ownersOf(type, checker) {
-  if (type.isUnionOrIntersection()) return type.types.flatMap((one) => ownersOf(one, checker));
+  if (type.isUnionType() || type.isIntersectionType()) return type.getTypes().flatMap((one) => ownersOf(one, checker));
   const apparent = checker.getApparentType(type);
-  if (apparent !== type && apparent.isUnion()) return ownersOf(apparent, checker);
+  if (apparent !== type && apparent.isUnionType()) return ownersOf(apparent, checker);
   if (checker.isTupleType(apparent)) return ['Array'];
   const symbol = apparent.getSymbol();
   if (!symbol) return [];
   const declared = checker.getDeclaredTypeOfSymbol(symbol);
   const bases = declared.isClassOrInterface() ? checker.getBaseTypes(declared) : [];
   // The static side of a DOM class is the anonymous type of a variable.
-  const holder = symbol.declarations?.[0]?.parent;
+  const holder = symbol.declarations[0]?.resolve()?.parent;
   const named = holder && ts.isVariableDeclaration(holder) ? checker.getSymbolAtLocation(holder.name) : symbol;
   const name = RENAMED.reduce(
     (name, [from, to]) => name.replace(from, to),
@@ -55,22 +59,22 @@ function memberIn(node) {
   if (ts.isElementAccessExpression(node) && ts.isStringLiteral(node.argumentExpression))
     return [node.expression, node.argumentExpression.text];
   if (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent) && !node.initializer && !node.dotDotDotToken)
-    return [node.parent, (node.propertyName ?? node.name).getText()];
+    return [node.parent, (node.propertyName ?? node.name)?.getText() ?? ''];
   return undefined;
 }
 
 /** Whether an identifier reads a variable, rather than naming a member or a declaration. @param {ts.Identifier} node */
 const isReference = (node) =>
-  !Object.entries(node.parent).some(
-    ([role, child]) => child === node && ['name', 'propertyName', 'label'].includes(role),
-  );
+  ['name', 'propertyName', 'label'].every((role) => Reflect.get(node.parent, role) !== node);
 
 /** @param {string[]} files @returns {Use[]} */
 export function unsupportedUses(files) {
-  const program = ts.createProgram(files, OPTIONS);
-  const checker = program.getTypeChecker();
-  const isOurs = (/** @type {ts.Symbol | undefined} */ symbol) =>
-    symbol?.declarations?.some((one) => !one.getSourceFile().isDeclarationFile) ?? false;
+  using api = new API();
+  const rootFiles = files.map((file) => resolve(file));
+  const program = api.createProgram(rootFiles, OPTIONS);
+  const { checker } = program.getProject();
+  const isOurs = (/** @type {Symbol | undefined} */ symbol) =>
+    symbol?.declarations.some(({ path }) => !path.endsWith('.d.ts')) ?? false;
 
   /** The name that a node uses, and the paths at which MDN may list it. @param {ts.Node} node @returns {[string, string[]] | undefined} */
   function candidates(node) {
@@ -93,7 +97,9 @@ export function unsupportedUses(files) {
   const uses = [];
   /** @param {ts.Node} node */
   function visit(node) {
-    ts.forEachChild(node, visit);
+    // The tree has the types of JSDoc too, which no browser runs.
+    if (ts.isTypeNode(node) && !ts.isExpressionWithTypeArguments(node)) return;
+    node.forEachChild(visit);
     const [name = '', paths = []] = candidates(node) ?? [];
     const path = paths.find(featureAt);
     const feature = path && featureAt(path);
@@ -107,6 +113,6 @@ export function unsupportedUses(files) {
     const line = source.getLineAndCharacterOfPosition(node.getStart()).line + 1;
     uses.push({ file: source.fileName, line, api: path.replace(/_static$/, ''), browsers });
   }
-  for (const file of files) visit(/** @type {ts.SourceFile} */ (program.getSourceFile(file)));
+  for (const file of rootFiles) visit(/** @type {ts.SourceFile} */ (program.getSourceFile(file)));
   return uses;
 }
