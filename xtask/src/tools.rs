@@ -107,7 +107,7 @@ pub const FONTS: [&str; 2] = ["Noto Sans", "Roboto"];
 /// A Python with query engines, for the recipes of `docs/any-size.md`; Spark needs Java beside it.
 pub fn engines() -> Result<PathBuf> {
     const PACKAGES: [&str; 6] =
-        ["pyspark==4.3.0", "pandas==3.1.2", "chdb==4.5.1", "chdb-core==26.12.0", DUCKDB, "polars==2.2.0"];
+        ["pyspark==4.3.0", "pandas==3.1.2", "chdb==4.6.0", "chdb-core==26.12.0", DUCKDB, "polars==2.2.0"];
     python_with(&PACKAGES)
 }
 
@@ -179,6 +179,6 @@ mod tests {
         ] {
             assert!(browser_paths(os, |name| Some(name.into())).contains(&PathBuf::from(path)), "{path}");
         }
-        assert!(browser_paths("windows", |_| None).is_empty());
+        assert_eq!(browser_paths("windows", |_| None), Vec::<PathBuf>::new());
     }
 }
