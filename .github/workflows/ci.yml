@@ -17,8 +17,8 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # As root on Debian, the tests install the browsers and servers that they need.
-    # Only the weekly run has the newest Rust, so that a new lint cannot block the site.
-    container: ${{ github.event_name == 'schedule' && 'rust:bookworm' || 'rust:1.95-bookworm' }}
+    # The rust-version of Cargo.toml. Only the weekly run has the newest Rust, so that a new lint cannot block the site.
+    container: ${{ github.event_name == 'schedule' && 'rust:bookworm' || 'rust:1.100-bookworm' }}
     timeout-minutes: 180
     env:
       FULL: ${{ github.event_name == 'schedule' }}
@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - name: Prepare the container
         run: |
           rustup component add clippy rustfmt
@@ -47,17 +47,3 @@ jobs:
           export HOME=~root
           git config --global --add safe.directory '*'
           cargo xtask test full
-
-  minimum-rust:
-    runs-on: ubuntu-latest
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - name: Check with the rust-version of Cargo.toml
-        run: |
-          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
-          rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown
-          cargo "+$version" check --locked --workspace --features xtask/bindgen,xtask/manual
-          cargo "+$version" check --locked --workspace --exclude xtask --exclude copartition-cli --exclude copartition-inspect \
-            --target wasm32-unknown-unknown --features copartition/wasm,copartition/reader

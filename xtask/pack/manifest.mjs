@@ -11,7 +11,7 @@ const metadata = JSON.parse(execFileSync(process.env.CARGO ?? 'cargo', ['metadat
 export const crate = metadata.packages.find(({ name }) => name === 'copartition');
 
 /** What only those need who make it. */
-const OWN = ['private', 'scripts', 'engines', 'devDependencies'];
+const OWN = ['private', 'scripts', 'devDependencies'];
 
 export async function manifest() {
   // npm asks for a version before anything is built.

@@ -1,7 +1,7 @@
 // Adds the room to the npm package: its server as one script, and the site that it serves.
 
 import { cp, readFile, readdir } from 'node:fs/promises';
-import nativePaths, { join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { build } from 'esbuild';
@@ -20,19 +20,10 @@ async function noticeOf(folder) {
   return `\n${'='.repeat(80)}\n${name} ${version} (${license}), in workshop/bin.mjs\n\n${own.trim()}\n`;
 }
 
-/**
- * The filter for `cp` that selects the files of the room's site. Node.js 20 on Windows passes it namespaced paths,
- * and `relative` takes their prefix for another root, so both paths get the prefix.
- * @param {string} site @param {typeof nativePaths} paths those of a platform
- */
-export function siteFilter(site, { normalize, relative, toNamespacedPath } = nativePaths) {
-  const skipped = [...OMITTED, ...SHARED.map(([, path]) => path)].map((path) => normalize(path));
-  return (/** @type {string} */ path) => !skipped.includes(relative(toNamespacedPath(site), toNamespacedPath(path)));
-}
-
 /** Returns the notices of the server's libraries. @param {string} site @param {string} npm the package's folder */
 export async function addWorkshop(site, npm) {
-  await cp(site, join(npm, 'workshop/site'), { recursive: true, filter: siteFilter(site) });
+  const skipped = [...OMITTED, ...SHARED.map(([, path]) => path)].map((path) => join(site, path));
+  await cp(site, join(npm, 'workshop/site'), { recursive: true, filter: (path) => !skipped.includes(join(path)) });
   const { metafile } = await build({
     absWorkingDir: root,
     entryPoints: ['workshop/bin.mjs'],
@@ -40,7 +31,7 @@ export async function addWorkshop(site, npm) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     metafile: true,
   });
   const folders = Object.keys(metafile.inputs).flatMap(

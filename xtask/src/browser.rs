@@ -62,9 +62,7 @@ pub fn fonts() -> Result {
 /// A script that serves the site and opens it in a browser.
 pub fn script(path: &str) -> Result {
     let mut node = command(tools::node()?);
-    // Node.js 20 has no WebSocket without it.
-    node.args(["--experimental-websocket", path]);
-    run(node.env("CHROMIUM", tools::chromium()?).env("XTASK", env::current_exe()?))
+    run(node.arg(path).env("CHROMIUM", tools::chromium()?).env("XTASK", env::current_exe()?))
 }
 
 fn playwright(project: &str, scope: Scope) -> Result<Command> {

@@ -30,17 +30,12 @@ pub const WASM_TARGET: Need = need(
     &[],
 );
 pub const NODE: Need = Need {
-    is_apt_usable: || {
-        printed("apt-cache", &["show", "--no-all-versions", "nodejs"])
-            .is_some_and(|record| offers_supported_node(&record))
-    },
-    dnf: &["nodejs", "npm"],
     brew: &["node"],
     winget: &["OpenJS.NodeJS.LTS"],
     ..need(
-        "Node.js 20.19 or later, with npm (from https://nodejs.org if your system's is older)",
+        "Node.js 26 or later, with npm (from https://nodejs.org)",
         || tools::npm().is_some() && printed("node", &["--version"]).is_some_and(|version| is_supported_node(&version)),
-        &["nodejs", "npm"],
+        &[],
     )
 };
 pub const CHROME: Need = Need {
@@ -122,13 +117,8 @@ fn printed(program: &str, arguments: &[&str]) -> Option<String> {
 }
 
 fn is_supported_node(version: &str) -> bool {
-    let numbers: Vec<u32> = version.trim_start_matches('v').split('.').map_while(|part| part.parse().ok()).collect();
-    numbers[..] >= [20, 19][..]
-}
-
-/// Reads a package's record from `apt-cache show`, which has a line such as `Version: 18.20.4+dfsg-1~deb12u1`.
-fn offers_supported_node(record: &str) -> bool {
-    record.lines().filter_map(|line| line.strip_prefix("Version: ")).any(is_supported_node)
+    let major = version.trim_start_matches('v').split('.').next();
+    major.and_then(|major| major.parse().ok()).is_some_and(|major: u32| major >= 26)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -224,17 +214,17 @@ fn install_with_apt(needs: &[Need]) -> Result {
 
 #[cfg(test)]
 mod tests {
-    use super::{CHROME, CMAKE, Manager, NODE, Need, WEBKIT, is_supported_node, message, offers_supported_node, unmet};
+    use super::{CHROME, CMAKE, Manager, NODE, Need, WEBKIT, is_supported_node, message, unmet};
 
     #[test]
     fn one_message_lists_each_missing_program_once_with_the_command_of_the_system() {
         let absent = |need| Need { is_met: || false, is_apt_usable: || true, ..need };
-        let missing = unmet(&[absent(NODE), Need { is_met: || true, ..CMAKE }, absent(CHROME), absent(NODE)]);
+        let missing = unmet(&[absent(CMAKE), Need { is_met: || true, ..NODE }, absent(CHROME), absent(CMAKE)]);
         for (manager, command) in [
-            (Manager::Apt, "sudo apt-get install nodejs npm chromium fonts-dejavu-core"),
-            (Manager::Dnf, "sudo dnf install nodejs npm chromium"),
-            (Manager::Brew, "brew install node google-chrome"),
-            (Manager::Winget, "winget install OpenJS.NodeJS.LTS Google.Chrome"),
+            (Manager::Apt, "sudo apt-get install cmake chromium fonts-dejavu-core"),
+            (Manager::Dnf, "sudo dnf install cmake chromium"),
+            (Manager::Brew, "brew install cmake google-chrome"),
+            (Manager::Winget, "winget install Kitware.CMake Google.Chrome"),
         ] {
             let text = message(&missing, Some(manager));
             assert_eq!(text.matches("\n  - ").count(), 2, "{text}");
@@ -250,11 +240,8 @@ mod tests {
     }
 
     #[test]
-    fn a_package_that_is_too_old_is_not_advised() {
-        let record = |version| format!("Package: nodejs\nVersion: {version}\nDepends: libc6 (>= 2.34)");
-        assert!(!offers_supported_node(&record("18.20.4+dfsg-1~deb12u1")));
-        assert!(offers_supported_node(&record("20.19.2+dfsg-1")));
-        let text = message(&[Need { is_apt_usable: || false, ..NODE }, CMAKE], Some(Manager::Apt));
+    fn a_package_that_would_not_do_is_not_advised() {
+        let text = message(&[NODE, Need { is_apt_usable: || false, ..CHROME }, CMAKE], Some(Manager::Apt));
         assert!(
             text.contains("nodejs.org") && text.ends_with("some of them, run:\n  sudo apt-get install cmake"),
             "{text}"
@@ -263,7 +250,7 @@ mod tests {
 
     #[test]
     fn node_versions_are_compared_as_numbers() {
-        assert!(["v20.19.0", "v22.12.0", "v100.0.0-nightly"].into_iter().all(is_supported_node));
-        assert!(!["v20.9.0", "v18.20.4", "v8.17.0", ""].into_iter().any(is_supported_node));
+        assert!(["v26.0.0", "v26.15.1", "v100.0.0-nightly"].into_iter().all(is_supported_node));
+        assert!(!["v25.9.0", "v20.19.0", "v8.17.0", ""].into_iter().any(is_supported_node));
     }
 }
