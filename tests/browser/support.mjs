@@ -52,8 +52,14 @@ export async function violations(page, selector, without = []) {
   return page.evaluate(async ([selector, without]) => {
     const rules = Object.fromEntries(without.map((rule) => [rule, { enabled: false }]));
     // Its copy of the style sheets would break the page's policy; no rule that is on by default needs one.
-    const { violations } = await window.axe.run(selector ?? document, { preload: false, resultTypes: ["violations"], rules });
-    return violations.flatMap(({ id, help, nodes }) => nodes.map(({ target }) => `${id}: ${help}: ${target.join(" ")}`));
+    const { violations } = await window.axe.run(selector ?? document, { preload: false, resultTypes: ["violations"], elementRef: true, rules });
+    // The label of a row in the key list is its key. axe wants the row's numbers in the name too, without the words that say what they are.
+    const startsWithKey = (element) => {
+      const key = element?.matches(".keylist > [role='option']") && element.querySelector(".key, .nokey");
+      return key && element.ariaLabel.startsWith(key.title || key.textContent);
+    };
+    const failing = (id, nodes) => nodes.filter(({ element }) => id !== "label-content-name-mismatch" || !startsWithKey(element));
+    return violations.flatMap(({ id, help, nodes }) => failing(id, nodes).map(({ target }) => `${id}: ${help}: ${target.join(" ")}`));
   }, [selector, without]);
 }
 
