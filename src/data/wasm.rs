@@ -169,12 +169,7 @@ impl Reader {
         // Somebody may have said that what looks like a count is a partition.
         reading.partition = self.sight.map(|sight| ReadColumn {
             place: sight.partition,
-            name: self
-                .shape
-                .columns
-                .get(sight.partition as usize)
-                .map(|column| column.name.clone())
-                .unwrap_or_default(),
+            name: self.shape.columns.get(sight.partition as usize).map_or_default(|column| column.name.clone()),
         });
         reading.to_json()
     }

@@ -58,8 +58,8 @@ pub fn answers(layout: &[u8], full_coverage: bool, node: u16, here: &[u8], lines
     let mut send = |words: Vec<Vec<u8>>| {
         let answer = connection.send(&words);
         let keys: Vec<_> = answer.keys.iter().map(|at| format!("{}.{}", at.command, at.word)).collect();
-        let slot = answer.slot.map(|slot| slot.get().to_string()).unwrap_or_default();
-        let master = answer.master.map(|master| master.to_string()).unwrap_or_default();
+        let slot = answer.slot.map_or_default(|slot| slot.get().to_string());
+        let master = answer.master.map_or_default(|master| master.to_string());
         format!("{}\t{}\t{slot}\t{master}\t{}", answer.reason.id(), answer.text, keys.join(" "))
     };
     typed::lines(lines).into_iter().filter_map(|line| line.words).map(&mut send).collect()

@@ -176,7 +176,7 @@ impl View {
 
     /// The left, top, width and height of a mark in a rendered chart; empty if the chart has no such mark.
     pub fn bounds(&self, chart: &str, pick: &str) -> Result<Vec<f64>, JsError> {
-        Ok(self.hits(chart)?.and_then(|hits| hits.bounds(&Pick::from_id(pick)?)).map(Vec::from).unwrap_or_default())
+        Ok(self.hits(chart)?.and_then(|hits| hits.bounds(&Pick::from_id(pick)?)).map_or_default(Vec::from))
     }
 }
 

@@ -77,7 +77,7 @@ impl View {
             })
         };
         let transaction = note.and_then(|_| self.report.transaction_of_keys(&self.scenario));
-        let note = note.map(|id| language.0.text(id)).unwrap_or_default();
+        let note = note.map_or_default(|id| language.0.text(id));
         let family = redis.tagging.as_ref().and_then(|tagging| tagging.pinned_family);
         let families =
             redis.tagging.iter().filter(|tagging| tagging.is_from_names).flat_map(|tagging| &tagging.families);

@@ -104,7 +104,7 @@ impl View {
     /// The description of the chart mark with this id, as plain text; empty for an unknown mark.
     pub fn mark(&self, language: &Language, pick: &str) -> String {
         let pick = Pick::from_id(pick);
-        pick.map(|pick| self.voice(language).mark(&pick).plain()).unwrap_or_default()
+        pick.map_or_default(|pick| self.voice(language).mark(&pick).plain())
     }
 
     /// Renders the open panel as HTML that needs no script. `picture` is the chart as HTML, and is inserted without escaping.

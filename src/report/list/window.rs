@@ -123,7 +123,7 @@ impl Report {
                 {
                     row.key = Some(name);
                 }
-                ListedKey::new(row, key.map(|key| slots(&redis.of_listed([key.key, key.key_b]))).unwrap_or_default())
+                ListedKey::new(row, key.map_or_default(|key| slots(&redis.of_listed([key.key, key.key_b]))))
             };
             let range = query.from as usize..query.to as usize;
             let mut rows: Vec<_> = ids.iter().skip(range.start).take(range.len()).map(listed_key).collect();
