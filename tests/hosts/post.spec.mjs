@@ -8,6 +8,7 @@ import { act, copiesOnlyAtPress, downloadFiles, expect, menu, open, settled, tes
 import { serve } from './server.mjs';
 
 const ELEVENTY = resolve('target/hosts/projects/eleventy/node_modules/@11ty/eleventy/cmd.cjs');
+const MKDOCS = resolve('target/engines/bin/mkdocs');
 const GENERATORS = {
   hugo: {
     posts: 'content/posts',
@@ -89,7 +90,7 @@ test('a post of MkDocs shows a playground and two snippets once each', { tag: '@
   }
   writeFileSync(info.outputPath('docs/index.md'), `# Keys\n\n${[playground, ...snippets].join('\nSome prose.\n\n')}`);
   writeFileSync(info.outputPath('mkdocs.yml'), 'site_name: Keys\ntheme: {name: mkdocs, highlightjs: false}\n');
-  execFileSync('mkdocs', ['build', '--quiet'], { cwd: info.outputPath() });
+  execFileSync(MKDOCS, ['build', '--quiet'], { cwd: info.outputPath() });
   const blog = await serve(info.outputPath('site'), { charset: 'utf-8' });
   await page.goto(`${blog.address}/`);
   await expect(page.locator('co-partition')).toHaveCount(3);
@@ -118,7 +119,7 @@ const INCLUDES = {
     post: 'docs/name.md',
     path: '/name/',
     files: 'docs',
-    build: ['mkdocs', 'build', '--quiet', '--site-dir', '_site'],
+    build: [MKDOCS, 'build', '--quiet', '--site-dir', '_site'],
   },
 };
 

@@ -54,6 +54,7 @@ pub fn build(scope: Scope) -> Result {
         return Ok(());
     }
 
+    tools::mkdocs()?;
     let snippet = Snippet::write(&hosts.join("snippet"))?;
     alone(&examples, &site, &hosts, &snippet)?;
     let project = hosts.join("vite");

@@ -102,7 +102,7 @@ pub const WEBKIT: Need =
 pub const SITE_GENERATORS: &[Need] = &[
     Need { brew: &["hugo"], ..need("Hugo", || has(&["hugo"]), &["hugo"]) },
     need("Jekyll", || has(&["jekyll"]), &["jekyll"]),
-    need("MkDocs, with pymdown-extensions", || has(&["mkdocs"]), &["mkdocs", "python3-pymdownx"]),
+    PYTHON,
     need("Jupyter", || has(&["jupyter", "jupyter-nbconvert"]), &["jupyter-nbconvert", "python3-ipykernel"]),
 ];
 
