@@ -9,7 +9,8 @@ use alloc::{format, string::String};
 /// ```
 pub fn mdx(html: &str) -> String {
     // JSX has no portable way to write a style sheet or a checked radio button, and Astro ignores React's attribute.
-    const INSERT: &str = "(html) => 'astro:jsx' in <div /> ? <div set:html={html} /> : <div dangerouslySetInnerHTML={{ __html: html }} />";
+    // A runtime that knows `set:html` turns it into children.
+    const INSERT: &str = "(html) => (<div set:html={html} />).props.children ? <div set:html={html} /> : <div dangerouslySetInnerHTML={{ __html: html }} />";
     let literal = html.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").replace('\r', "\\r");
     format!("{{({INSERT})(\"{literal}\")}}\n")
 }
