@@ -119,7 +119,7 @@ pub fn duckdb() -> Result<PathBuf> {
     Ok(PathBuf::from(output(command(python_with(&[DUCKDB])?).args(["-c", script]))?).join("duckdb"))
 }
 
-/// Installs MkDocs into `target/engines`. Debian 12 has 1.4, which cannot read the recipe's `!relative`.
+/// Installs `mkdocs` into `target/engines`. Debian 12 has 1.4, which cannot read the recipe's `!relative`.
 pub fn mkdocs() -> Result {
     python_with(&["mkdocs==1.6.1", "pymdown-extensions==14.1.1"]).map(drop)
 }
