@@ -57,7 +57,7 @@ test("what else could be the key is sorted too, by what topic A has of it, and e
   expect(new Set(ratios).size).toBeGreaterThan(3);
   await sort(page, "load-choices", "key", "Sorted by key, ascending.");
   expect((await column(page, "load-choices", "key"))[0]).toBe("customer");
-  await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
+  await page.getByRole("button", { name: "use: Key both topics by order", exact: true }).click();
   await expect(page.locator('[data-menu="topic-a"] .topic-producer')).toContainText("order");
   expect((await table(page, "load-choices")).find(({ key }) => key === "order").use).toBe("now");
   await expect(head(page, "load-choices", "key"), "the order holds").toHaveAttribute("aria-sort", "ascending");
@@ -397,7 +397,7 @@ test("what has the focus has a ring around it", { tag: "@full" }, async ({ page 
       await page.keyboard.press("Tab");
       const ring = await (await focused(page)).evaluate((element) => {
         if (element === document.body) return null;
-        const near = [element, element.parentElement, element.closest("th"), ...element.querySelectorAll("[data-active], li:first-child")].filter(Boolean);
+        const near = [element, element.parentElement, element.closest("th"), ...element.querySelectorAll("[data-active], li:first-of-type")].filter(Boolean);
         const ringed = near.some((one) => {
           const { outlineStyle, outlineWidth } = getComputedStyle(one);
           return outlineStyle !== "none" && parseFloat(outlineWidth) >= 2;

@@ -31,7 +31,7 @@ test("120 drawn orders stand beside what to expect, and another key is one press
   await expect(sentence(page)).toContainText("Hot key: jakarta has");
   await expect(heaviest(page)).toHaveText(/^jakarta \d+ of ≈ 84/);
   await expect(page.locator('[data-measure="ratio"] [data-topic="a"]')).toHaveText(/^2\.\d\d$/);
-  await page.getByRole("button", { name: "Key both topics by order", exact: true }).click();
+  await page.getByRole("button", { name: "use: Key both topics by order", exact: true }).click();
   await expect(sentence(page)).toContainText("No hot partition");
   await expect.poll(() => new URL(page.url()).hash).toContain("a.key=order&b=3&b.name=payments&b.key=order");
   expect((await column(page, "load", "expected"))[0]).toBe("≈ 40");

@@ -32,8 +32,10 @@ function nodeOf(piece, handle) {
   if ('code' in piece) return el('code', { title: piece.code }, piece.code);
   if ('link' in piece) return el('a', { href: piece.link, target: '_blank', rel: 'noopener noreferrer' }, piece.text);
   if ('choose' in piece) return handle?.(piece.choose) ?? piece.text;
+  // Speech input finds a button by its visible text, so its name includes that.
+  const name = piece.title.includes(piece.text) ? piece.title : `${piece.text}: ${piece.title}`;
   // What it sets is known by who listens above it.
-  return el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify(piece.set), 'aria-label': piece.title, 'aria-disabled': piece.set.length === 0 ? 'true' : null }, piece.text);
+  return el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify(piece.set), 'aria-label': name, 'aria-disabled': piece.set.length === 0 ? 'true' : null }, piece.text);
 }
 
 /** @param {Text} text @param {Handle} [handle] */
