@@ -23,7 +23,7 @@ async function timeEdit([kind, round]) {
     keystroke: () => input.dispatchEvent(new Event('input')),
     // With a file open, Enter only looks a key up.
     add: () => root.querySelector('[data-act="add-key"]').click(),
-    toggle: () => root.querySelector('[role="switch"]').click(),
+    toggle: () => root.querySelector('[data-act="tags"]').click(),
     // Every count is new, so that no result is cached.
     count: () => root.querySelector('[data-topic="b"] .step:last-child').click(),
   };
