@@ -23,10 +23,10 @@ jobs:
     env:
       FULL: ${{ github.event_name == 'schedule' }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Prepare the container
