@@ -2,7 +2,7 @@
 
 import { Choice, Select } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
-import { plain } from '../ui/said.js';
+import { nodes, plain } from '../ui/said.js';
 import { showKeyColumn } from './keyed-by.js';
 
 /** @param {import('../element/now.js').Now['report']} report */
@@ -58,15 +58,13 @@ export function ways({ report: { load, settings }, words, table, can }) {
   const longest = Math.max(1, ...ratios);
   const rows = said.rows.map(({ cells, mark }, index) => {
     const [name, cost, ratio, share] = cells.map(plain);
-    const [button] = cells[cells.length - 1];
-    const { set, text, title } = /** @type {Extract<typeof button, {set: unknown}>} */ (button);
     const bar = el('span', { class: 'bar', 'aria-hidden': 'true' });
     bar.style.setProperty('--share', String(ratios[index] / longest));
     bar.style.setProperty('--chance', String(1 / longest));
     return el('li', { 'data-certain': Boolean(mark) },
       el('span', { class: 'who' }, el('b', {}, name), ' ', cost),
       el('span', { class: 'number', title: share }, ratios[index] ? `${ratio}×` : ratio), bar,
-      el('button', { type: 'button', class: 'plain', 'aria-label': `${text}: ${title}`, 'aria-disabled': set.length === 0 && 'true', 'data-set': JSON.stringify(set) }, text));
+      ...nodes(cells[cells.length - 1]));
   });
   // With much data the comparison comes once the hand rests.
   return el('div', { class: 'candidates ways', 'data-waits': rows.length === 0 },

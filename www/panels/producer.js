@@ -3,7 +3,7 @@
 // Nothing here is listened to: what is pressed or typed is heard by the frame, see `data-set` and `data-seen`.
 
 import { el, setSign } from '../ui/dom.js';
-import { keyNode } from '../ui/said.js';
+import { keyNode, setButton } from '../ui/said.js';
 import { topicsOf } from './topic-order.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
@@ -162,7 +162,7 @@ function candidates(side, found, now) {
     const values = { topic: set.name, client: title(one.client, now), format: words.text(`format.${one.format}`), n: one.partitions };
     const take = isSet
       ? el('span', { class: 'summary' }, words.text('producer.taken'))
-      : el('button', { type: 'button', class: 'plain', 'aria-label': `${words.text('producer.take')}: ${words.text('producer.takeLabel', values)}`, 'data-set': JSON.stringify([[side, String(one.partitions)], [`${side}.client`, one.client], [`${side}.format`, one.format]]) }, words.text('producer.take'));
+      : setButton({ set: [[side, String(one.partitions)], [`${side}.client`, one.client], [`${side}.format`, one.format]], text: words.text('producer.take'), title: words.text('producer.takeLabel', values) });
     const bar = el('span', { class: 'bar', 'aria-hidden': 'true' });
     bar.style.setProperty('--share', String(one.explained / Math.max(found.observed, 1)));
     bar.style.setProperty('--chance', String(found.byChance / Math.max(found.observed, 1)));

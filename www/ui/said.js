@@ -19,6 +19,13 @@ export function redisKey({ before, hashed, after, blamed = false, assumed = '' }
   return el('bdi', { class: 'key', 'data-blamed': blamed }, ...prefix, start, el('span', { class: 'hashed' }, part), after);
 }
 
+/** A button that sets link fields. A listener on an ancestor applies them. @param {Extract<Piece, {set: unknown}>} piece */
+export function setButton({ set, text, title }) {
+  // Speech input finds a button by its visible text, so its name includes that.
+  const name = title.includes(text) ? title : `${text}: ${title}`;
+  return el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify(set), 'aria-label': name, 'aria-disabled': set.length === 0 ? 'true' : null }, text);
+}
+
 /** @param {Piece} piece @param {Handle} [handle] @returns {string | Node} */
 function nodeOf(piece, handle) {
   if (typeof piece === 'string') return piece;
@@ -32,10 +39,7 @@ function nodeOf(piece, handle) {
   if ('code' in piece) return el('code', { title: piece.code }, piece.code);
   if ('link' in piece) return el('a', { href: piece.link, target: '_blank', rel: 'noopener noreferrer' }, piece.text);
   if ('choose' in piece) return handle?.(piece.choose) ?? piece.text;
-  // Speech input finds a button by its visible text, so its name includes that.
-  const name = piece.title.includes(piece.text) ? piece.title : `${piece.text}: ${piece.title}`;
-  // What it sets is known by who listens above it.
-  return el('button', { type: 'button', class: 'plain', 'data-set': JSON.stringify(piece.set), 'aria-label': name, 'aria-disabled': piece.set.length === 0 ? 'true' : null }, piece.text);
+  return setButton(piece);
 }
 
 /** @param {Text} text @param {Handle} [handle] */
