@@ -191,3 +191,16 @@ test('the worksheet has each introduction’s title, and each task’s condition
     /^The same puzzle in Redis.*a part in braces.*{app}{market}{BBCA}/,
   ]);
 });
+
+test('the worksheet has each puzzle’s settings, with their values and choices', async ({ page }) => {
+  await page.goto('/#v1:lesson=puzzles');
+  await expect(page.getByLabel('key column')).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(page.locator('.worksheet .exercise-task')).toHaveText([
+    /^Change one setting.key column \(now region\):statuscustomersalt suffixes \(now 0\)/,
+    /^Change one setting.partitions \(now 6\)assignor \(now round robin\):sticky/,
+    'command (now MSET order:jakarta 1 payment:jakarta 2)',
+    /^Change up to 3 settings.partitions of orders \(now 6\).*\(now Python, own formula\):Python, Java’s formulaJava$/,
+  ]);
+});

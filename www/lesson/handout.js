@@ -10,7 +10,7 @@ import { codeOf, metaContent, publicAddress } from './code.js';
 import { OWN } from './course.js';
 import { joinSlide } from './pages.js';
 import { ASKING, START, linkOf, sameFields } from './place.js';
-import { solved } from './puzzle-view.js';
+import { printedPuzzle, solved } from './puzzle-view.js';
 import { introduces, positionOf } from './selection.js';
 import { sheet } from './sheet.js';
 import { evaluateStep } from './states.js';
@@ -81,10 +81,10 @@ export class Handout {
     const steps = course.route.map((number) => {
       const step = course.steps[number - 1];
       const evaluated = evaluateStep(step, 'v1:', engine);
-      const { puzzle } = step;
-      const solution = puzzle ? solved({ ...engine, step: { ...step, puzzle } }, engine.evaluate) : plain(evaluated.answer.headline);
+      const open = step.puzzle && { ...engine, step: { ...step, puzzle: step.puzzle } };
+      const solution = open ? solved(open, engine.evaluate) : plain(evaluated.answer.headline);
       const intros = introduces(course, number) ? evaluated.intros : [];
-      return { ...evaluated, intros, solution, chart: this.#concealedChart(engine.evaluate(evaluated.concealed)), code: this.code(number, false) };
+      return { ...evaluated, intros, solution, puzzle: open && printedPuzzle(open), chart: this.#concealedChart(engine.evaluate(evaluated.concealed)), code: this.code(number, false) };
     });
     element.append(sheet(course.title, steps, engine.words));
   }

@@ -133,6 +133,20 @@ function scale(tries, target, report, words) {
   return el('div', { class: 'tries' }, heading, el('ol', {}, goalMark, ...marks));
 }
 
+/** The unsolved puzzle as a worksheet's task. @param {Pick<Open, 'words' | 'step'>} now @returns {import('./sheet.js').PrintedTask} */
+export function printedPuzzle(now) {
+  const [{ words }, { puzzle, link }] = [now, now.step];
+  const fields = puzzle.settings.map((setting) => {
+    const nameOf = (/** @type {string} */ value) => called(setting, value, now);
+    const current = valueIn(setting, link, link);
+    return {
+      label: words.text('lesson.puzzle.current', { name: puzzle.names[setting.name], value: nameOf(current) }),
+      options: setting.of?.filter((value) => value !== current).map(nameOf),
+    };
+  });
+  return { lead: fields.length > 1 ? words.text('lesson.puzzle.limit', { n: puzzle.most }, puzzle.most) : '', fields };
+}
+
 /** A solution in words: the stored one, or the best of all that a single change can do. @param {Pick<Open, 'words' | 'step'>} now @param {import('./puzzle.js').Work} work */
 export function solved(now, work) {
   const [{ words }, { puzzle, link }] = [now, now.step];

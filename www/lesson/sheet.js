@@ -4,7 +4,8 @@ import { el } from '../ui/dom.js';
 import { explanation, marked, paragraphs } from './prose.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
-/** @typedef {import('./states.js').Evaluated & {solution: string, chart: HTMLElement, code: SVGElement | null}} Printed */
+/** A task or a puzzle. A field without options is a blank. @typedef {{lead?: string, question?: string, fields: {label: string, options?: string[]}[]}} PrintedTask */
+/** @typedef {import('./states.js').Evaluated & {solution: string, puzzle?: PrintedTask, chart: HTMLElement, code: SVGElement | null}} Printed */
 
 /** @param {string} title @param {Printed[]} steps @param {Words} words */
 export function sheet(title, steps, words) {
@@ -18,33 +19,41 @@ export function sheet(title, steps, words) {
 }
 
 /** @param {Printed} step @param {Words} words */
-function exercise({ intros, lead, question, choices, task, chart, code }, words) {
+function exercise({ intros, lead, question, choices, task, puzzle, chart, code }, words) {
   const texts = [
     ...intros.flatMap(({ title, text }) => [title ? el('h3', {}, title) : '', ...paragraphs(text)]),
     el('p', {}, lead),
     el('h3', {}, question),
     checkboxes(choices.map(({ text }) => text)),
-    el('p', { class: 'blank' }, words.text('lesson.is')),
+    puzzle ? '' : el('p', { class: 'blank' }, words.text('lesson.is')),
   ];
-  return el('li', {}, el('div', {}, ...texts), chart, code ?? '', task ? printedTask(task, words) : '');
+  const printed = task ? printedTask(task, words) : puzzle;
+  return el('li', {}, el('div', {}, ...texts), chart, code ?? '', printed ? taskForm(printed) : '');
 }
 
 /** @param {string[]} options */
 const checkboxes = (options) => el('ul', {}, ...options.map((text) => el('li', {}, text)));
 
-/** Its condition and question, and each setting's options or else a blank. @param {import('./task.js').Task} task @param {Words} words */
+/** @param {import('./task.js').Task} task @param {Words} words @returns {PrintedTask} */
 function printedTask({ lead, question, settings, labels, nameOf }, words) {
-  const blank = (/** @type {string} */ label) =>
-    el('p', { class: 'blank' }, settings.length > 1 ? label : words.text('lesson.is'));
-  const fields = settings.flatMap(({ of }, index) =>
-    of ? [el('p', {}, `${labels[index]}:`), checkboxes(of.map(nameOf))] : [blank(labels[index])],
+  const fields = settings.map(({ of }, index) => ({
+    label: of || settings.length > 1 ? labels[index] : words.text('lesson.is'),
+    options: of?.map(nameOf),
+  }));
+  return { lead, question, fields };
+}
+
+/** @param {PrintedTask} task */
+function taskForm({ lead, question, fields }) {
+  const inputs = fields.map(({ label, options }) =>
+    options ? el('div', {}, el('p', {}, `${label}:`), checkboxes(options)) : el('p', { class: 'blank' }, label),
   );
   return el(
     'div',
     { class: 'exercise-task' },
     lead ? el('p', {}, ...marked(lead)) : '',
-    el('h3', {}, question),
-    el('div', { class: 'exercise-fields' }, ...fields),
+    question ? el('h3', {}, question) : '',
+    el('div', { class: 'exercise-fields' }, ...inputs),
   );
 }
 
