@@ -63,8 +63,9 @@ test("what is stopped before there is a picture can be tried again", { tag: "@fu
 test("a long table is written piece by piece, and can be stopped", { tag: "@full" }, async ({ page }) => {
   await stopAtOnce(page);
   await open(page);
+  // Progress appears only after 400 ms, so the throttled export must take far longer.
   await page.locator("co-partition").evaluate(async (element) => {
-    await element.restore("v1:", { rows: new TextEncoder().encode(Array.from({ length: 60_000 }, (_, n) => `user-${n}`).join("\n")), texts: [] });
+    await element.restore("v1:", { rows: new TextEncoder().encode(Array.from({ length: 600_000 }, (_, n) => `user-${n}`).join("\n")), texts: [] });
     await element.settled;
   });
   const save = page.locator(".csv").filter({ visible: true });
@@ -73,7 +74,7 @@ test("a long table is written piece by piece, and can be stopped", { tag: "@full
   const stream = await (await saved).createReadStream();
   let lines = 0;
   for await (const chunk of stream) lines += chunk.toString().split("\n").length - 1;
-  expect(lines).toBe(60_001);
+  expect(lines).toBe(600_001);
 
   await onSlowMachine(page, 12);
   let isSaved = false;
