@@ -147,6 +147,11 @@ fn links_of_beba79d2_open_whole_and_survive_being_shared_again() {
     assert_links_open_whole("beba79d2", 25);
 }
 
+#[test]
+fn links_of_c682689c_open_whole_and_survive_being_shared_again() {
+    assert_links_open_whole("c682689c", 36);
+}
+
 /// Some facts show only in findings, which are not held, so the report cannot prove that they were read.
 fn assert_cluster_output_keeps_every_fact(release: &str) {
     let facts = |link: &str| -> BTreeSet<String> {

@@ -61,6 +61,11 @@ test("links of beba79d2 say what they said, also the compressed one", async () =
   assert.ok(forms.readable >= 24 && forms.compressed >= 1, JSON.stringify(forms));
 });
 
+test("links of c682689c say what they said, also the compressed one", async () => {
+  const forms = await checkFacts("c682689c");
+  assert.ok(forms.readable >= 35 && forms.compressed >= 1, JSON.stringify(forms));
+});
+
 /** Numbers from 0 to 1, the same in each run. */
 function* drawn(seed) {
   for (let state = seed; ; ) {
