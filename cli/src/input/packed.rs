@@ -3,7 +3,7 @@
 use std::io::{Cursor, Read};
 
 use copartition::say::Words;
-use copartition_workbook::{Fault, first_sheet};
+use copartition_workbook::Fault;
 use flate2::read::MultiGzDecoder;
 
 use crate::Result;
@@ -35,7 +35,7 @@ impl<'a> Inside<'a> {
         if is_book {
             let mut file = Vec::new();
             input.read_to_end(&mut file)?;
-            match first_sheet(&file) {
+            match copartition_workbook::read(&file, None) {
                 Ok(sheet) => {
                     return Ok(Self {
                         input: Box::new(Cursor::new(sheet.csv)),

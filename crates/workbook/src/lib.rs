@@ -1,6 +1,6 @@
-//! The first sheet of a workbook as CSV, with its cells as people see them. Used by the CLI and, as WebAssembly, by the page.
+//! One sheet of a workbook as CSV, with its cells as people see them. Used by the CLI and, as WebAssembly, by the page.
 
-// Manual: Excel | `.xlsx`: the first sheet with several columns, or else with any cells. Numbers keep their leading zeros; dates become ISO 8601.
+// Manual: Excel | `.xlsx`: the first visible sheet with several columns, or else with any cells. Data on other visible sheets gets a warning; select one with *Sheet* (`--sheet`). Numbers keep their leading zeros; dates become ISO 8601.
 
 mod limits;
 #[cfg(target_arch = "wasm32")]
@@ -12,17 +12,22 @@ use std::io::Cursor;
 
 use calamine::{DataRef, ExcelDateTime, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
 
+type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
+
 /// A sheet with its name.
-#[derive(Default)]
+#[derive(Debug, Default, PartialEq, Eq)]
 pub struct Sheet {
-    /// Empty where the workbook has no other sheet.
+    /// Empty where the workbook has no other visible sheet.
     pub name: String,
     /// Its rows; nothing where no sheet has any.
     pub csv: String,
+    /// The names of the other visible worksheets that have a non-empty cell, in workbook order. One that cannot be parsed is
+    /// listed too, since it may have data.
+    pub others: Vec<String>,
 }
 
 /// Why there is no sheet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fault {
     /// The file is something else.
     Other,
@@ -32,17 +37,20 @@ pub enum Fault {
     Damaged,
     /// The workbook expands beyond a size limit.
     TooLarge,
+    /// No worksheet has the requested name. Holds the names of the visible worksheets.
+    NoSheet(Vec<String>),
 }
 
 impl Fault {
     /// The id that selects the error message.
     #[must_use]
-    pub const fn id(self) -> &'static str {
+    pub const fn id(&self) -> &'static str {
         match self {
             Self::Other => "other",
             Self::Locked => "locked",
             Self::Damaged => "damaged",
             Self::TooLarge => "too-large",
+            Self::NoSheet(_) => "no-sheet",
         }
     }
 }
@@ -57,8 +65,10 @@ impl From<XlsxError> for Fault {
     }
 }
 
-/// The first sheet that people see and that has several columns, or else any cells.
-pub fn first_sheet(file: &[u8]) -> Result<Sheet, Fault> {
+/// Reads the worksheet with this name, even a hidden one. An exact match is preferred to one that differs in case.
+///
+/// Without a name, reads the first visible worksheet that has several columns, or else the first with any cells.
+pub fn read(file: &[u8], name: Option<&str>) -> Result<Sheet, Fault> {
     let is_zip = file.starts_with(b"PK");
     if is_zip {
         limits::check_archive(file)?;
@@ -67,25 +77,55 @@ pub fn first_sheet(file: &[u8]) -> Result<Sheet, Fault> {
         Fault::Damaged if !is_zip => Fault::Other,
         fault => fault,
     })?;
-    let is_seen =
-        |sheet: &&calamine::Sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible;
-    let names: Vec<_> = book.sheets_metadata().iter().filter(is_seen).map(|sheet| sheet.name.clone()).collect();
+    let worksheets = || book.sheets_metadata().iter().filter(|sheet| sheet.typ == SheetType::WorkSheet);
+    let is_visible = |sheet: &&calamine::Sheet| sheet.visible == SheetVisible::Visible;
+    let mut visible: Vec<_> = worksheets().filter(is_visible).map(|sheet| sheet.name.clone()).collect();
+    let (name, csv) = if let Some(wanted) = name {
+        let lowercase = wanted.to_lowercase();
+        let exact = worksheets().find(|sheet| sheet.name == wanted);
+        let found = exact.or_else(|| worksheets().find(|sheet| sheet.name.to_lowercase() == lowercase));
+        let Some(name) = found.map(|sheet| sheet.name.clone()) else { return Err(Fault::NoSheet(visible)) };
+        let (csv, _) = csv(&mut book, &name)?;
+        (name, csv)
+    } else {
+        let Some(sheet) = default_sheet(&mut book, &visible)? else { return Ok(Sheet::default()) };
+        sheet
+    };
+    visible.retain(|other| *other != name);
+    let name = if visible.is_empty() { String::new() } else { name };
+    visible.retain(|other| has_data(&mut book, other).unwrap_or(true));
+    Ok(Sheet { name, csv, others: visible })
+}
+
+/// The name and CSV of the first of these sheets that has several columns, or else of the first with any cells.
+fn default_sheet(book: &mut Workbook, names: &[String]) -> Result<Option<(String, String)>, Fault> {
     let mut lone = None;
-    for name in &names {
-        let (csv, columns) = csv(&mut book, name)?;
-        let sheet = Sheet { name: if names.len() > 1 { name.clone() } else { String::new() }, csv };
+    for name in names {
+        let (csv, columns) = csv(book, name)?;
         match columns {
             0 => {}
             // A list of keys, or what is to be read first of all.
-            1 => lone = lone.or(Some(sheet)),
-            _ => return Ok(sheet),
+            1 => lone = lone.or(Some((name.clone(), csv))),
+            _ => return Ok(Some((name.clone(), csv))),
         }
     }
-    Ok(lone.unwrap_or_default())
+    Ok(lone)
+}
+
+/// Whether a sheet has a non-empty cell. Nothing after the first such cell is parsed.
+fn has_data(book: &mut Workbook, name: &str) -> Result<bool, XlsxError> {
+    let mut reader = book.worksheet_cells_reader(name)?;
+    let mut text = String::new();
+    while text.is_empty()
+        && let Some(cell) = reader.next_cell()?
+    {
+        write(cell.get_value(), 0, &mut text);
+    }
+    Ok(!text.is_empty())
 }
 
 /// The rows of a sheet, and how many columns they have; rows and columns without any cell are left out.
-fn csv(book: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<(String, usize), Fault> {
+fn csv(book: &mut Workbook, name: &str) -> Result<(String, usize), Fault> {
     let mut reader = book.worksheet_cells_reader(name)?;
     let digits: Vec<usize> = reader.styles().iter().map(digits).collect();
     // All texts in one piece, and where each cell has its own: a stray cell far away makes no larger table.

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::first_sheet;
+use crate::read;
 
 /// A sheet as CSV.
 #[wasm_bindgen]
@@ -10,15 +10,21 @@ pub struct Sheet(crate::Sheet);
 
 #[wasm_bindgen]
 impl Sheet {
-    /// The first sheet with cells; else throws the id of the fault.
+    /// The sheet with this name, or the default one. Throws the id of the fault.
     #[wasm_bindgen(constructor)]
-    pub fn new(file: &[u8]) -> Result<Self, String> {
-        first_sheet(file).map(Self).map_err(|fault| fault.id().into())
+    #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen has no `Option<&str>`")]
+    pub fn new(file: &[u8], name: Option<String>) -> Result<Self, String> {
+        read(file, name.as_deref()).map(Self).map_err(|fault| fault.id().into())
     }
 
-    /// Its name; empty where the workbook has no other sheet.
+    /// Its name; empty where the workbook has no other visible sheet.
     pub fn name(&self) -> String {
         self.0.name.clone()
+    }
+
+    /// The names of the other visible sheets that have data.
+    pub fn others(&self) -> Vec<String> {
+        self.0.others.clone()
     }
 
     /// Its rows, which it has no longer after that.
