@@ -52,6 +52,21 @@ function warningLine({ kind, subject, count, alternative, confirm }, words) {
   );
 }
 
+/** The warning about a workbook's other sheets. It never displaces the reader's own. @param {Import} current @param {Words} words */
+function sheetsLine({ workbook, unrecognised }, words) {
+  if (!workbook || (workbook.isSelected && !unrecognised)) return [];
+  const others = workbook.sheets.filter((name) => name !== workbook.sheet);
+  const text = words.text('warning.other-sheets', { subject: workbook.sheet, other: others.join(', ') });
+  // Unrecognised text has no import view.
+  const choices = unrecognised
+    ? others.map((name) => button('select-sheet', words.text('import.readSheet', { name }), { value: name }))
+    : [
+        button('review', words.text('import.selectSheet')),
+        button('select-sheet', words.text('warning.keep'), { value: workbook.sheet }),
+      ];
+  return [el('p', { 'data-warning': 'other-sheets' }, el('span', {}, text), ...choices)];
+}
+
 /** @param {Words} words */
 const redisOffer = (words) =>
   el('p', {}, el('span', {}, words.text('import.mayBeRedis')), button('open-redis', words.text('import.openRedis')));
@@ -150,6 +165,7 @@ export class ImportStatus {
     const { act } = pressed.dataset;
     if (act === 'lines') this.importer.reread({ form: 'raw' });
     else if (act === 'reread') this.importer.reread(JSON.parse(pressed.value));
+    else if (act === 'select-sheet') this.importer.selectSheet(pressed.value);
     else if (act === 'assign') this.importer.assign(pressed.value);
     else if (act === 'assign-new') this.importer.assignToNewTopic();
     else if (act === 'add-instead') this.importer.addInstead();
@@ -184,7 +200,9 @@ export class ImportStatus {
 
   #render() {
     const [now, { current, progress }] = [this.#now, this.importer];
-    if (now) this.unrecognised.update(current?.unrecognised, now.words, now.offers);
+    const sheets = () => (current && now && !progress ? sheetsLine(current, now.words) : []);
+    if (now) this.unrecognised.update(current?.unrecognised, now.words, now.offers, sheets());
+    if (current?.unrecognised) this.review.hidden = true;
     if (!current || !now) {
       this.summary.hidden = this.review.hidden = true;
       for (const part of [this.summary, this.source, this.warnings]) patch(part, []);
@@ -206,11 +224,15 @@ export class ImportStatus {
     const failed = () => (failure && !progress ? [failureLine(current, `${name}: ${failure}`, words)] : []);
     this.summary.hidden = !progress && !failure;
     setAttribute(this.summary, 'aria-label', words.text('data.label', { name }));
-    patch(this.summary, progress ? progressParts(progress, name, line, words) : failed());
+    patch(
+      this.summary,
+      progress ? progressParts(progress, name, line, words) : [...failed(), ...(failure ? sheets() : [])],
+    );
     patch(this.source, this.#sourceParts(current, name, progress ? '' : line, now));
     patch(this.warnings, [
       ...failed(),
       ...(current.replacement ? [addOffer(words)] : []),
+      ...sheets(),
       ...notesLine(current, words),
       ...(current.mayBeRedis && !progress ? [redisOffer(words)] : []),
       ...(warning ? [warningLine(warning, words)] : []),

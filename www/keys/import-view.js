@@ -41,6 +41,13 @@ const select = (attributes, value, options) =>
 /** @param {string} name @param {boolean} checked @param {string} text */
 const checkbox = (name, checked, text) => el('label', {}, el('input', { type: 'checkbox', name, checked }), text);
 
+/** Offered even if the sheet could not be read. @param {State} state */
+function sheetSelect({ current: { workbook }, words }) {
+  if (!workbook) return [];
+  const sheets = workbook.sheets.map((name) => [name, name]);
+  return [el('label', {}, words.text('import.sheet'), select({ name: 'sheet' }, workbook.sheet, sheets))];
+}
+
 /** @param {State} state */
 function settings({ current: { shape, table, isSheet, topic }, report, words }) {
   if (!shape || !table) return [];
@@ -163,7 +170,7 @@ export class ImportView {
       el('header', {}, el('h2', {}, name), button('done', words.text('import.done'))),
       el('p', { role: 'status', 'aria-busy': String(isBusy) }, line),
       el('p', { class: 'issue', role: 'status', hidden: !notice }, notice),
-      el('div', { class: 'options' }, ...settings(state)),
+      el('div', { class: 'options' }, ...sheetSelect(state), ...settings(state)),
       el('h3', {}, words.text('import.firstRows')),
       preview(state),
       el('p', { class: 'hint' }, words.text('import.hint')),
@@ -191,6 +198,7 @@ export class ImportView {
   /** @param {HTMLInputElement} control */
   #change({ name, value, checked, dataset }) {
     if (dataset.column) this.#setRole(Number(dataset.column), value);
+    else if (name === 'sheet') this.#importer.selectSheet(value);
     else if (name === 'topic') this.#importer.assign(value);
     else this.#importer.reread({ [name]: name === 'form' ? value : checked });
   }

@@ -17,11 +17,19 @@ import { linesOf } from './typed.js';
  * @property {string} fields those of the scenario that it covers
  */
 /**
+ * @typedef {object} Workbook A workbook that has data on several sheets.
+ * @property {Blob} file
+ * @property {string[]} sheets those with data, starting with the default one
+ * @property {string} sheet the one that is read
+ * @property {boolean} isSelected whether the user has selected or confirmed it
+ */
+/**
  * @typedef {object} Import
  * @property {Blob} blob
  * @property {string} name empty for pasted text
  * @property {Options} options what the user specified
  * @property {boolean} [isSheet]
+ * @property {Workbook} [workbook]
  * @property {boolean} [mayBeRedis] whether to offer the Redis tab for them
  * @property {boolean} [isRedis] whether the keys look like Redis keys
  * @property {'add' | 'replace'} [asked] by *Add instead*, or by a paste over the editor's text

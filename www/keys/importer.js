@@ -27,6 +27,7 @@ import { areKeys } from './typed.js';
 
 /** @typedef {import('./read.js').Known} Options */
 /** @typedef {import('./import.js').Import} Import */
+/** @typedef {import('./import.js').Workbook} Workbook */
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../element/actions.js').Actions} Actions */
 
@@ -91,9 +92,9 @@ export class Importer {
   /**
    * Reads pasted text, a drop or a file.
    * @param {Blob | string} source
-   * @param {{topic?: string, into?: 'list' | 'editor', isCommand?: boolean, asked?: 'add', isTyped?: boolean}} [target] the topic that records belong to, or the field that was pasted into
+   * @param {{topic?: string, into?: 'list' | 'editor', isCommand?: boolean, asked?: 'add', isTyped?: boolean, workbook?: Workbook}} [target] the topic that records belong to, the field that was pasted into, or the selected sheet
    */
-  receive(source, { topic, into, isCommand, asked, isTyped: wasTyped } = {}) {
+  receive(source, { topic, into, isCommand, asked, isTyped: wasTyped, workbook } = {}) {
     const isText = typeof source === 'string';
     /** @type {Import} */
     const next = {
@@ -103,7 +104,9 @@ export class Importer {
       asked: into === 'editor' ? 'replace' : asked,
       text: isText ? source : undefined,
       topic: topicsIn(this.#actions).find(({ id }) => id === topic),
+      workbook,
     };
+    if (workbook) next.name += `: ${workbook.sheet}`;
     const earlier = this.current;
     const done = this.#run(next, async (signal) => {
       const text = isText ? await this.#withoutDescribing(next, source) : '';
@@ -115,10 +118,14 @@ export class Importer {
           applyDescribing(this.#actions, next);
         });
       }
-      const { blob, sheet, fault } = await this.#reader.unpack(next.blob, signal);
+      const { blob, sheet, others, fault } = await this.#reader.unpack(next.blob, { sheet: workbook?.sheet }, signal);
       if (fault) {
         next.failure = `unread.file-${fault}`;
         return;
+      }
+      if (sheet && !workbook) {
+        next.name += `: ${sheet}`;
+        if (others?.length) next.workbook = { file: next.blob, sheets: [sheet, ...others], sheet, isSelected: false };
       }
       const found = await this.#reader.detect(await inContext(blob, this.#actions.report()), signal);
       signal.throwIfAborted();
@@ -126,7 +133,8 @@ export class Importer {
         Object.assign(next, { blob, unrecognised: await unrecognisedOf(blob, found, this.#actions.report()) });
         return;
       }
-      if (found.recording && !isCommand && (await this.#addRecording(blob, found.recording, signal))) return;
+      if (found.recording && !isCommand && (await this.#addRecording(blob, found.recording, signal)))
+        return this.#endWithoutKeys(next, null);
       if (OUTPUT.includes(found.kind)) {
         const isRedisCommand = found.kind === 'redis-command';
         const change = { text: found.value, clientIds: found.clientIds, isTyped: wasTyped, isCommand: isRedisCommand };
@@ -135,7 +143,7 @@ export class Importer {
         if (this.#actions.isExample() && !isRedisCommand) this.#actions.replacing(add);
         else addOutput(this.#actions, add);
         // A command leaves a file's keys, and so its name and columns.
-        this.#import = found.kind === 'redis-command' && earlier?.table?.rowsRead ? earlier : null;
+        this.#endWithoutKeys(next, isRedisCommand && earlier?.table?.rowsRead ? earlier : null);
         return;
       }
       const hasOwnKeys = !this.#actions.hasExampleKeys() && this.#actions.report()?.keys.distinct;
@@ -144,7 +152,6 @@ export class Importer {
       next.blob = found.extracted === undefined ? await unescaped(blob, next.name) : new Blob([found.extracted]);
       next.topicName = found.value;
       next.isSheet = sheet !== undefined;
-      if (sheet) next.name += `: ${sheet}`;
       if (next.isSheet && blob.size > 0) next.options.form = 'comma';
       await takeAwaitedKey(this.#reader, next, this.#actions.report(), signal);
       const read = await this.#read(next, signal);
@@ -194,8 +201,24 @@ export class Importer {
     if (!all?.needsChanges) return false;
     this.#recordings.set(all.bytes, text);
     this.#actions.take({ kind: 'recording', bytes: all.bytes, isImported: true }, { field: 'link' });
-    this.#import = null;
     return true;
+  }
+
+  /**
+   * Forgets an input that was output or a recording, unless it is a workbook whose other sheets can still be selected.
+   * @param {Import} next @param {Import | null} earlier the import that stays otherwise
+   */
+  #endWithoutKeys(next, earlier) {
+    this.#import = next.workbook ? Object.assign(next, { previous: this.#actions.report() }) : earlier;
+  }
+
+  /** Reads another sheet of the workbook as a new file, so that no column choice carries over. @param {string} sheet */
+  async selectSheet(sheet) {
+    const { workbook, topic } = this.current ?? {};
+    if (!workbook) return;
+    workbook.isSelected = true;
+    if (sheet === workbook.sheet) this.#onChange();
+    else await this.receive(workbook.file, { topic: topic?.id, workbook: { ...workbook, sheet } });
   }
 
   /** Restores the keys that the last paste replaced, and adds it to them. */

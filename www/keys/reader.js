@@ -52,12 +52,13 @@ export class DataReader {
   /**
    * What is in a file that comes packed, or the file itself.
    * @param {Blob} blob
+   * @param {import('./unpack.js').Wanted} wanted
    * @param {AbortSignal} [signal]
    * @returns {Promise<import('./unpack.js').Inside>}
    */
-  async unpack(blob, signal) {
-    const inside = await this.#ask('unpack', blob, {}, { signal });
-    return inside ?? (await import('./unpack.js')).unpack(blob, signal);
+  async unpack(blob, wanted, signal) {
+    const inside = await this.#ask('unpack', blob, wanted, { signal });
+    return inside ?? (await import('./unpack.js')).unpack(blob, wanted, signal);
   }
 
   /** Tells tool output from keys. @param {Source} source @param {AbortSignal} [signal] @returns {Promise<import('./read.js').Detected>} */
@@ -107,7 +108,7 @@ export class DataReader {
    * What the worker answers; null where there is none.
    * @param {'unpack' | 'detect' | 'look' | 'read'} type
    * @param {Blob} blob
-   * @param {Known | import('./read.js').Wanted} wanted
+   * @param {Known | import('./read.js').Wanted | import('./unpack.js').Wanted} wanted
    * @param {Course} course
    */
   async #ask(type, blob, wanted, { progress, signal }) {

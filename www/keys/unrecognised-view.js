@@ -45,8 +45,9 @@ export class UnrecognisedView {
    * @param {Unrecognised | undefined} input
    * @param {import('../base/words.js').Words} words
    * @param {import('../base/engine.js').Offers} offers
+   * @param {HTMLElement[]} warnings about the file that the text is from
    */
-  update(input, words, offers) {
+  update(input, words, offers, warnings) {
     const wasHidden = this.element.hidden;
     this.element.hidden = !input;
     if (!input) return patch(this.element, []);
@@ -67,6 +68,7 @@ export class UnrecognisedView {
     patch(this.element, [
       el('h2', {}, title),
       el('p', { role: 'status' }, words.text(input.message)),
+      el('div', { class: 'filewarnings' }, ...warnings),
       el(
         'div',
         { class: 'kept' },

@@ -4,7 +4,8 @@ import { detect, look, read, start } from './read.js';
 import { unpack } from './unpack.js';
 
 /** @typedef {import('./read.js').Known} Known */
-/** @typedef {{type: 'unpack' | 'detect', id: number, blob: Blob}} Unpack */
+/** @typedef {import('./unpack.js').Wanted} WantedSheet */
+/** @typedef {{type: 'unpack' | 'detect', id: number, blob: Blob} & WantedSheet} Unpack */
 /** @typedef {{type: 'look', id: number, blob: Blob} & Known} Look */
 /** @typedef {{type: 'read', id: number, blob: Blob} & import('./read.js').Wanted} Read */
 /** @typedef {{type: 'cancel', id: number}} Cancel */
@@ -32,7 +33,7 @@ async function work({ type, id, blob, ...wanted }) {
   running.set(id, stop);
   try {
     if (type === 'unpack') {
-      say({ type: 'done', id, result: await unpack(blob, stop.signal) });
+      say({ type: 'done', id, result: await unpack(blob, /** @type {WantedSheet} */ (wanted), stop.signal) });
     } else if (type === 'detect') {
       say({ type: 'done', id, result: await detect(blob) });
     } else if (type === 'look') {
