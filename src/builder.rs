@@ -31,6 +31,9 @@ use crate::{
     scenario::{Given, Issue, Scenario, Seen, Table, TopicId, link},
 };
 
+#[doc(hidden)]
+pub use configurations::{Configured, Unused};
+
 /// What replaces a setting that was not given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -162,6 +165,13 @@ impl Builder {
     pub fn set_recording(&mut self, recording: Recording) -> &mut Self {
         self.recording = Some(Arc::new(recording));
         self
+    }
+
+    /// Only the settings. Cluster output would add topics and reorder them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_output(&self) -> Self {
+        Self { settings: self.settings.clone(), ..Self::default() }
     }
 
     fn last(&self, field: &str) -> Option<&Field> {

@@ -29,8 +29,8 @@
 
 mod aggregate;
 mod counter;
-#[cfg(feature = "say")]
-pub(crate) mod flag;
+#[doc(hidden)]
+pub mod flag;
 mod format;
 mod json;
 mod model;

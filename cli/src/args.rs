@@ -3,10 +3,13 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgGroup, Args as Group, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 
 use copartition::scenario::{Lang, MAX_PARTITIONS, consumers::MAX_MEMBERS};
+
+use crate::input::warnings::Kind;
 
 pub mod figure;
 mod inspect;
@@ -183,6 +186,12 @@ pub struct Reading {
     /// For keys that an export seems to have damaged: `keep` uses them as they are, and `whole` drops the .0 of every id
     #[arg(long, value_name = "ACTION", value_parser = ["keep", "whole"], hide_possible_values = true, help_heading = "Input")]
     pub damaged: Option<String>,
+    /// Sheet of a workbook to read [default: the first with a table]
+    #[arg(long, value_name = "NAME", help_heading = "Input")]
+    pub sheet: Option<String>,
+    /// Settle a warning that has no flag of its own, so that a check can pass. The check names the id; can be repeated
+    #[arg(long, value_name = "ID", value_parser = warning(), value_delimiter = ',', hide_possible_values = true, help_heading = "Input")]
+    pub accept: Vec<Kind>,
     /// Exit with status 2 on any warning, such as ambiguous input or rejected rows
     #[arg(long, help_heading = "Input")]
     pub strict: bool,
@@ -378,6 +387,11 @@ pub struct Filter {
 
 fn lang(id: &str) -> Result<Lang, String> {
     Lang::from_id(id).ok_or_else(|| "expected en or id".to_owned())
+}
+
+fn warning() -> impl TypedValueParser<Value = Kind> {
+    PossibleValuesParser::new(Kind::all().map(Kind::id))
+        .try_map(|id| Kind::all().find(|kind| kind.id() == id).ok_or("expected the id of a warning"))
 }
 
 fn count(max: u32) -> impl Fn(&str) -> Result<u32, String> + Clone {

@@ -63,8 +63,7 @@ impl Builder {
     /// The partition counts of which the records show only a lower bound.
     fn lower_bounds(&self, scenario: &Scenario) -> Vec<Setting> {
         let assumed = self.assumed();
-        let topics = TopicId::PAIR.into_iter().take(scenario.topic_count());
-        let sampled = topics.filter(|topic| !scenario.seen[topic.index()].is_empty());
+        let sampled = scenario.topics().map(|(id, _)| id).filter(|topic| !scenario.records_of(*topic).is_empty());
         sampled.map(Setting::Partitions).filter(|count| assumed.contains(count)).collect()
     }
 }

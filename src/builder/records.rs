@@ -10,6 +10,8 @@ use alloc::{
 
 use super::Builder;
 use crate::{
+    observed::Field,
+    partitioner::catalog::resolve,
     report::{Options, Origin, Report, compute},
     scenario::{Scenario, Setting, TopicId, link},
 };
@@ -43,12 +45,15 @@ fn implied(scenario: &Scenario, report: &Report, topics: &[TopicId], is_open: im
     let with_counts = link::edited(scenario, &fields).filter(|_| !fields.is_empty());
     assumed.extend(&lower_bounds);
     let updated = with_counts.map(|scenario| evaluate(&Scenario { assumed, ..scenario }));
-    for &topic in topics.iter().filter(|topic| is_open(Setting::Client(**topic))) {
+    for (topic, settings) in scenario.topics().filter(|(topic, _)| topics.contains(topic)) {
         let Some(producer) = updated.as_ref().unwrap_or(report).inferred(topic).and_then(|found| found.producer) else {
             continue;
         };
-        fields.push([Setting::Client(topic).field().into(), producer.client]);
-        if is_open(Setting::Format(topic)) {
+        let takes_client = is_open(Setting::Client(topic));
+        // A given client leaves the format open, if it has the identified partitioner.
+        let agrees = resolve(&producer.client).is_some_and(|client| client.agrees(settings.partitioner()));
+        fields.extend(takes_client.then(|| [Setting::Client(topic).field().into(), producer.client]));
+        if is_open(Setting::Format(topic)) && (takes_client || (agrees && producer.format != settings.format)) {
             fields.push([Setting::Format(topic).field().into(), producer.format.id().into()]);
         }
     }
@@ -90,14 +95,20 @@ impl Builder {
         }
         let (scenario, _) = self.read();
         let report = evaluate(&scenario);
-        let topics = &TopicId::PAIR[..scenario.topic_count().min(2)];
-        let is_in_output = |setting| {
-            output_has_topics && matches!(setting, Setting::Client(_)) && !scenario.assumed.contains(&setting)
+        let topics: Vec<_> = scenario.topics().map(|(id, _)| id).collect();
+        let has_client = scenario.observed.sources.iter().any(|source| source.get(Field::Client).is_some());
+        // Cluster output and `pair` reorder the topics, but a field names a topic by its position before that.
+        let as_set = self.without_output().settings();
+        let field = |setting: Setting| {
+            let name = setting.topic().and_then(|id| scenario.topic(id)).map(|topic| &topic.name);
+            let position = as_set.topics().find(|(_, topic)| Some(&topic.name) == name);
+            position.map_or(setting, |(id, _)| setting.for_topic(id)).field()
         };
-        let is_open = |setting: Setting| !self.is_set(&setting.field()) && !is_in_output(setting);
-        let Implied { fields, lower_bounds } = implied(&scenario, &report, topics, is_open);
-        for [field, value] in fields {
-            self.set(&field, value, Origin::Observed);
+        let is_in_output = |setting| output_has_topics && has_client && field(setting) == "a.client";
+        let is_open = |setting: Setting| !self.is_set(&field(setting)) && !is_in_output(setting);
+        let Implied { fields, lower_bounds } = implied(&scenario, &report, &topics, is_open);
+        for (setting, value) in fields.iter().filter_map(|[name, value]| Some((Setting::set_by(name)?, value))) {
+            self.set(&field(setting), value, Origin::Observed);
         }
         if output_has_topics {
             return;
@@ -118,9 +129,10 @@ impl Builder {
             self.set("topics", self.keys.len(), Origin::Observed);
         }
         let count = self.settings().topic_count();
-        for id in TopicId::PAIR.into_iter().take(count) {
+        for id in (0..count).map_while(TopicId::new) {
             let name = self.keys.get(id.index()).and_then(|keys| keys.topic.clone());
-            let name = name.or_else(|| (count > 1).then(|| format!("topic-{}", id.id())));
+            let name =
+                name.or_else(|| (count > 1 && TopicId::PAIR.contains(&id)).then(|| format!("topic-{}", id.id())));
             let field = format!("{}.name", id.id());
             if let Some(name) = name.filter(|_| !self.is_set(&field)) {
                 self.set(&field, name, Origin::Observed);

@@ -83,7 +83,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     let pitch = (pen.look.width - MARGINS) / rows.len() as f64;
     let plot = Plot::draw(pen, x, y, if pitch < MIN_BAR_PITCH { line_and_band(plan, &theme) } else { Vec::new() })?;
     // In a preview, the scenario's count may be the proposed one.
-    let current = if report.counterpart.is_some() { labels.shown() } else { labels.now() };
+    let current = if report.facts.counterpart.is_some() { labels.shown() } else { labels.now() };
     let markers = [
         (plan.has_recommendation().then_some(&plan.recommended), labels.recommended(), theme.on),
         (plan.selected.as_ref(), labels.selected(), theme.ink),

@@ -104,7 +104,7 @@ impl<'a> States<'a> {
     pub fn new(report: &'a Report, look: &'a Look) -> Self {
         let group_size = report.alignment.group.max(1);
         let select = |pick: &'a Option<Pick>| Selection::new(pick.as_ref(), report, group_size);
-        let in_example = report.typed.iter().filter(|_| !report.settings.is_own);
+        let in_example = report.facts.typed.iter().filter(|_| !report.settings.is_own);
         let typed = in_example.filter_map(|id| report.keys.rows.iter().find(|row| row.id == *id)).collect();
         Self {
             report,
@@ -145,7 +145,7 @@ impl<'a> States<'a> {
     /// The newest typed key and the why strip's, which a chart of few keys always names. A selected key has its own label.
     pub fn followed_keys(&self) -> Vec<MarkedKey<'a>> {
         let report = self.report;
-        let newest = report.typed.first().and_then(|id| report.keys.rows.iter().find(|row| row.id == *id));
+        let newest = report.facts.typed.first().and_then(|id| report.keys.rows.iter().find(|row| row.id == *id));
         let mut keys: Vec<_> = newest.into_iter().chain(self.explained).collect();
         keys.dedup_by_key(|key| key.id);
         keys.retain(|key| report.mapping.has_few_keys && !self.is_selected(&Pick::Key { id: key.id }));
@@ -155,7 +155,10 @@ impl<'a> States<'a> {
     /// The ids of the pinned key, the newest typed one and the why strip's. Hovering changes none, so they may decide a layout.
     pub fn lasting_keys(&self) -> Vec<u32> {
         let pinned = if let Some(&Pick::Key { id }) = self.pin.pick { Some(id) } else { None };
-        [pinned, self.report.typed.first().copied(), self.explained.map(|key| key.id)].into_iter().flatten().collect()
+        [pinned, self.report.facts.typed.first().copied(), self.explained.map(|key| key.id)]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// Whether the user typed this key into an example.

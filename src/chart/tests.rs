@@ -180,7 +180,7 @@ fn a_typed_key_is_bold_in_mapping_and_load() {
     for keys in [12, 40, 1_000] {
         let mut case = Case::new("", Some(keys));
         let key = case.report.keys.rows.iter().rfind(|key| key.a != key.b).expect("a mismatch");
-        case.report.typed.push(key.id);
+        case.report.facts.typed.push(key.id);
         for chart in [Chart::Mapping, Chart::Load] {
             let font = font_of(&case.plain(Drawing::Full(chart), PAGE), key.key.as_deref().expect("a key"));
             assert!(font == Some(Font::STRONG_KEY), "{chart:?} with {keys} keys");
@@ -192,7 +192,7 @@ fn a_typed_key_is_bold_in_mapping_and_load() {
 fn typed_into_example(fields: &str, keys: &[String]) -> Case {
     let example = "BBCA,24;BBRI,18;TLKM,14;BMRI,12;ASII,8;GOTO,8;ANTM,6;UNVR,4;ICBP,3;INDF,3";
     let mut case = Case::new(&format!("{fields}&rows={example};{}", keys.join(";")), None);
-    case.report.typed = (10..).take(keys.len()).collect();
+    case.report.facts.typed = (10..).take(keys.len()).collect();
     case
 }
 
@@ -219,7 +219,7 @@ fn any_five_typed_keys_are_named_among_those_of_the_example() {
 fn the_name_of_a_key_that_misses_avoids_the_line_of_one_that_matches() {
     let rows = "bike-104;bike-221;Zürich HB;o'neil@velo.ch;R%26D-7;00417;cargo_9;0x1F;ann@velo.ch;bob@velo.ch";
     let mut case = Case::new(&format!("a=4&b=10&rows={rows};%7B%22id%22:42%7D;SKU 12%22"), None);
-    case.report.typed = (0..12).rev().collect();
+    case.report.facts.typed = (0..12).rev().collect();
     let marks = case.plain(Drawing::Full(Chart::Mapping), [324.0, 350.0]);
     let y_of = |is_wanted: fn(&str) -> bool| {
         marks.iter().find_map(|mark| match mark {
@@ -263,7 +263,7 @@ fn the_newest_typed_key_and_the_why_strips_are_always_named() {
         let (id, size) =
             (random.below(keys.len() as u32), [[358.0, 280.0], PAGE, [1_500.0, 560.0]][random.below(3) as usize]);
         for explained in [Some(id), None] {
-            case.report.typed = explained.is_none().then_some(id).into_iter().collect();
+            case.report.facts.typed = explained.is_none().then_some(id).into_iter().collect();
             let marks = case.marks(Drawing::Full(Chart::Mapping), size, Look { explained, ..case.look.clone() });
             let could_be = |name: &str| crate::text::distinct::could_be(name, &keys[id as usize]);
             assert!(

@@ -5,7 +5,7 @@ use alloc::{format, string::String};
 use super::Setting;
 
 /// A setting as a flag of the CLI, quoted for a shell.
-pub(crate) fn flag((name, value): &Setting) -> String {
+pub fn flag((name, value): &Setting) -> String {
     let name = if *name == "partition" { "partition-column" } else { name };
     match (name, value.as_str()) {
         ("header" | "base64", "true") => format!("--{name}"),

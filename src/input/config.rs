@@ -23,6 +23,7 @@ use crate::observed::{ConsumerLibrary, Field, Note, Source, SourceKind};
 
 mod library;
 mod partitioner;
+mod properties;
 mod settings;
 mod unread;
 
@@ -105,6 +106,10 @@ pub fn read(lines: &[&str]) -> Option<Source> {
             source.add_note(Note::UnknownLibrary);
         }
         _ => {}
+    }
+    let is_unknown = Note::UNREAD.into_iter().chain([Note::CustomPartitioner]).any(|note| source.has_note(note));
+    if let Some(product) = product.filter(|_| is_unknown) {
+        source.push(Field::ProducerLibrary, product, &[]);
     }
     key_format(&settings, &mut source);
     let consumer = library.and_then(Library::consumer).filter(|_| is_consumer);

@@ -90,7 +90,7 @@ pub(crate) use super::model::Caveat;
 pub use super::model::{ObservedTopic, redis::ObservedMaster};
 use assignment::Assignment;
 pub use finding::Finding;
-pub(crate) use kind::{Confidence, FindingKind, FindingPanel, RuleKind, Wording};
+pub(crate) use kind::{Confidence, FindingKind, FindingPanel, RuleKind, Wording, with_finding_kinds};
 pub(crate) use placeholder::{Placeholders, Value};
 pub(crate) use remark::Remark;
 pub use rules::Check;
@@ -397,12 +397,6 @@ impl Diagnosis {
             Note::NoRecords,
         ];
         LOST_INPUT.iter().any(|note| self.has_note(*note))
-    }
-
-    /// Whether the input has client configuration whose library could not be identified, so that its partitioner is unknown.
-    #[doc(hidden)]
-    pub fn has_unknown_library(&self) -> bool {
-        self.has_note(Note::UnknownLibrary)
     }
 
     /// Whether a part of the client configuration could decide the partition, but was not understood or exceeds a limit. The partitioner

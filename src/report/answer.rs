@@ -5,9 +5,12 @@ use serde::Serialize;
 use super::Reason;
 use crate::{
     observed::diagnose::{Finding, FindingKind},
-    scenario::TopicId,
     tone::Tone,
 };
+
+mod id;
+
+pub use id::AnswerId;
 
 /// The answer to the question that the scenario selects (its [panel](crate::scenario::Panel)), as an id and a tone.
 ///
@@ -17,93 +20,8 @@ use crate::{
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// The id of the result. Its values depend on the selected [panel](crate::scenario::Panel).
-    ///
-    /// Mapping, Alignment and Trace:
-    ///
-    /// - the [id of the verdict](super::Verdict::id), or `not-computed` if a client's partitioner is not simulated
-    /// - `placed`: there is one topic, and the keys' partitions are computed
-    /// - `one-topic`: in Alignment instead of `placed`, since there is nothing to compare
-    ///
-    /// Load:
-    ///
-    /// - `even-load`, or the [cause of the skew](super::load::verdict()): `hot-key`, `hot-partition` or `too-few-keys`
-    /// - `drawn-load`: the producers spread records regardless of their key
-    /// - `small-sample`, `partial-sample`, `one-partition-sample`: the keys cannot show the skew, because they are too few, are a sample
-    ///   that omits or truncates partitions, or appear to come from one partition
-    ///
-    /// Consumers:
-    ///
-    /// - `pairs-together`, `pairs-parted`: one consumer reads each key in both topics, or not
-    /// - `idle-members`: a consumer has no partition
-    /// - `even-members`, `hot-member`: without a join, the load is balanced, or a consumer has too much of it
-    /// - `even-partitions`, `uneven-partitions`: without keys, every consumer has the same number of partitions, or not
-    /// - `pairs-shared`: a share group breaks the join by key
-    /// - `members-share`: a share group without such a join, which is harmless
-    ///
-    /// Change:
-    ///
-    /// - `keys-stay`, `keys-move`: no key changes its partition, or some do
-    ///
-    /// Plan:
-    ///
-    /// - the [recommended action](super::plan::PlanReport::action): `keep-count`, `increase-count`, `create-topic` or `no-count`
-    /// - `even-spread`: no key has a known partition, so the records are assumed to be spread evenly
-    /// - `small-sample`: there are too few keys
-    ///
-    /// Lag:
-    ///
-    /// - `no-lag`: there is no lag
-    /// - `lag-drains`: the lag clears
-    /// - `lag-stays`: the lag does not clear
-    /// - `lag-grows`: the lag increases
-    /// - `no-model`: the record rate or the consumer capacity is not known, or the group is a share group
-    ///
-    /// Producer:
-    ///
-    /// - `written-alike`, `written-apart`: the records show that the topics are co-partitioned, or that they are not
-    /// - `undecided`: they show neither
-    /// - `identified`: one client is identified, and there is one topic
-    /// - `several-writers`: several producers are identified
-    /// - `split-keys`, `mixed-keys`: one key is in several partitions, or has two schema ids or formats
-    /// - `one-partition`: different keys are all in one partition, although a hash would spread them
-    /// - `earlier-count`: the records fit a lower partition count
-    /// - `null-keys`: the records of a joined topic have no keys
-    /// - `few-records`: there are too few keys
-    /// - `no-rule`: no known partitioner fits
-    /// - `nothing-seen`: no record has a known partition
-    ///
-    /// Redis:
-    ///
-    /// - for key patterns: `one-slot` if the Redis keys built from each key share a slot, `uneven-masters` if they do but a master has too
-    ///   much of the load, otherwise `crossslot`
-    /// - for the user's commands: `answered` (all are accepted), `crossslot`, `undeclared-key` (a script accesses a key outside the slot of
-    ///   its declared keys) or `refused` (any other error)
-    /// - for [literal keys](super::Settings::literal_keys): `even-masters`, `uneven-masters`, `hot-tag` (one hash tag causes the imbalance)
-    ///   or `placed` (too few keys to judge); with `redis.tags` or `redis.part`, also `one-slot` or `crossslot` for the keys' groups
-    ///
-    /// Records:
-    ///
-    /// - `lookups-hit`, `lookups-miss`: every lookup of the join finds its key, or not; `lookups-hit-by-luck` if they do although a check
-    ///   fails
-    /// - `stale-value`: after a partition count change, an older record of a key overwrites a newer one; otherwise `order-kept`, or
-    ///   `order-by-luck` if the key moved and nothing ensured the order
-    /// - nothing is simulated: `share-group`, `not-joined`, `no-growth` (the partition count does not increase) or `not-computed`
-    ///
-    /// Special cases:
-    ///
-    /// - the answer of Producer if sampled records refute the computed one
-    /// - `no-keys` if there are no keys, and `needs-keys` if only record counts are known
-    /// - `missing-value` if the panel needs a value that is [not set](super::Report::missing)
-    /// - `assumed-value` if the verdict depends on a value that is [only assumed](super::Report::unconfirmed)
-    /// - `partial-sample` in Plan, in Lag, and in Consumers without a join, if the keys are a sample of one partition
-    /// - with three or more topics: `topics-differ` if topics A and B match and another topic does not
-    /// - in a scenario that is [not based on an example](crate::scenario::Scenario::is_own):
-    ///   - topics that are not joined get the answer for one topic, except for `not-joined` in Alignment
-    ///   - one key in one topic gets `placed` in Consumers, unless consumers are idle
-    /// - if the answer comes from [cluster output](super::Report::observations): the id of a
-    ///   [`Finding`], or `needs-keys` if there is none for the panel
-    pub id: &'static str,
+    /// The result. Where sampled records refute a computed one, it is that of [`Panel::Producer`](crate::scenario::Panel::Producer).
+    pub id: AnswerId,
     /// The sign before the headline, with every reservation and problem counted:
     ///
     /// - `on` (blue): there is nothing to add
@@ -114,7 +32,6 @@ pub struct Answer {
     #[doc(alias = "severity", alias = "status")]
     pub tone: Tone,
     /// The reservation or problem that changed the tone, if one did.
-    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "string | null"))]
     pub reason: Option<Reason>,
     /// What the id alone means. Fixes are offered by this, since none removes a reservation.
     #[serde(skip)]
@@ -126,39 +43,39 @@ pub struct Answer {
 
 impl Answer {
     /// The scenario has no keys.
-    pub(crate) const NO_KEYS: Self = Self::undecided("no-keys").unsigned();
+    pub(crate) const NO_KEYS: Self = Self::undecided(AnswerId::NoKeys).unsigned();
     /// The question is about keys, but only record counts or cluster output are known.
-    pub(crate) const NEEDS_KEYS: Self = Self::undecided("needs-keys").unsigned();
+    pub(crate) const NEEDS_KEYS: Self = Self::undecided(AnswerId::NeedsKeys).unsigned();
     /// There is no result until the user gives a value.
-    pub(crate) const MISSING_VALUE: Self = Self::undecided("missing-value");
+    pub(crate) const MISSING_VALUE: Self = Self::undecided(AnswerId::MissingValue);
     /// There is a result, but only for an assumed value.
-    pub(crate) const UNCONFIRMED: Self = Self::undecided("assumed-value");
+    pub(crate) const UNCONFIRMED: Self = Self::undecided(AnswerId::AssumedValue);
     /// The keys are a sample that does not represent the whole topic.
-    pub(crate) const PARTIAL_SAMPLE: Self = Self::undecided("partial-sample");
+    pub(crate) const PARTIAL_SAMPLE: Self = Self::undecided(AnswerId::PartialSample);
     /// The link was written without its imported data.
-    pub(crate) const MISSING_DATA: Self = Self::undecided("missing-data");
+    pub(crate) const MISSING_DATA: Self = Self::undecided(AnswerId::MissingData);
 
-    const fn new(id: &'static str, tone: Tone) -> Self {
+    const fn new(id: AnswerId, tone: Tone) -> Self {
         Self { id, tone, reason: None, severity: tone, is_mismatch: false }
     }
 
-    pub(crate) const fn good(id: &'static str) -> Self {
+    pub(crate) const fn good(id: AnswerId) -> Self {
         Self::new(id, Tone::Good)
     }
 
-    pub(crate) const fn risk(id: &'static str) -> Self {
+    pub(crate) const fn risk(id: AnswerId) -> Self {
         Self::new(id, Tone::Risk)
     }
 
-    pub(crate) const fn problem(id: &'static str) -> Self {
+    pub(crate) const fn problem(id: AnswerId) -> Self {
         Self::new(id, Tone::Problem)
     }
 
-    pub(crate) const fn mismatch(id: &'static str) -> Self {
+    pub(crate) const fn mismatch(id: AnswerId) -> Self {
         Self { is_mismatch: true, ..Self::problem(id) }
     }
 
-    pub(crate) const fn undecided(id: &'static str) -> Self {
+    pub(crate) const fn undecided(id: AnswerId) -> Self {
         Self::new(id, Tone::Undecided)
     }
 
@@ -205,14 +122,8 @@ impl Answer {
 
 impl From<&Finding> for Answer {
     fn from(finding: &Finding) -> Self {
-        use FindingKind::{CountDiffers, CrossSlot, MildSkew, PartitionsSplit, SeveralPartitioners};
-        let answer = Self::new(finding.id.id(), finding.tone);
-        match (finding.tone, finding.id) {
-            (Tone::Good, MildSkew) => answer.because(Reason::UnevenPartitions(TopicId::A), Tone::Risk),
-            (Tone::Problem, CountDiffers | CrossSlot | PartitionsSplit | SeveralPartitioners) => {
-                Self::mismatch(answer.id)
-            }
-            _ => answer,
-        }
+        use FindingKind::{CountDiffers, CrossSlot, PartitionsSplit, SeveralPartitioners};
+        let is_mismatch = matches!(finding.id, CountDiffers | CrossSlot | PartitionsSplit | SeveralPartitioners);
+        Self { is_mismatch: is_mismatch && finding.tone == Tone::Problem, ..Self::new(finding.id.into(), finding.tone) }
     }
 }

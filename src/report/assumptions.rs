@@ -17,7 +17,7 @@ use super::{
     panel::{self, consumers::ConsumersAnswer, mapping::MappingAnswer, records::RecordsAnswer},
 };
 use crate::{
-    scenario::{Panel, Setting, TopicId},
+    scenario::{Panel, Setting, TopicId, replay::Store},
     tone::Tone,
 };
 
@@ -107,7 +107,7 @@ impl Report {
     pub(super) fn find_pending(&mut self) {
         if !self.origins.taken.is_empty() {
             self.pending = Policy::Ask.unset(self, self.panel()).needed_for(&[Need::Fix, Need::Verdict, Need::Result]);
-            self.has_pending_key_check = !is_decided_under(self, Policy::Ask, CheckKind::Key);
+            self.facts.has_pending_key_check = !is_decided_under(self, Policy::Ask, CheckKind::Key);
         }
     }
 
@@ -117,19 +117,31 @@ impl Report {
         self.pending.iter().copied().filter(decides_bytes).collect()
     }
 
+    #[cfg(feature = "say")]
     pub(crate) fn has_open_all_clear(&self) -> bool {
         self.has_all_clear() && !self.open_values().is_empty()
     }
 
     /// Whether the answer says that a join works.
     pub(crate) fn has_all_clear(&self) -> bool {
+        self.is_all_clear(self.answer)
+    }
+
+    pub(super) fn is_all_clear(&self, answer: Answer) -> bool {
         let all_clears: [Answer; 4] = [
             MappingAnswer::Verdict(VerdictKind::Aligned).into(),
             MappingAnswer::Verdict(VerdictKind::NotNeeded).into(),
             ConsumersAnswer::KeysTogether.into(),
             RecordsAnswer::LookupsHit.into(),
         ];
-        self.settings.is_joined() && all_clears.into_iter().any(|all_clear| self.answer.is(all_clear))
+        self.settings.is_joined() && all_clears.into_iter().any(|all_clear| answer.is(all_clear))
+    }
+
+    /// Whether a join's all-clear rests on the assignment: in a replay with a store per consumer, or once the user has described the group.
+    pub(super) fn rests_on_group(&self) -> bool {
+        let is_described = self.settings.is_own && self.origin(Setting::Consumers) != Origin::Assumed;
+        self.settings.is_joined_by_key()
+            && self.records.as_ref().map_or(is_described, |records| records.store == Store::Consumer)
     }
 
     /// Replaces each command that alters or creates a topic on an assumed count, or an assumed rate, with the one that shows the counts.

@@ -3,16 +3,19 @@
 use alloc::vec::Vec;
 
 use super::{
-    Origin, Report,
+    Answer, AnswerId, Origin, Reason, Report, Subject,
     assumptions::Policy,
+    concern::Concern,
     dependency::{self, Dependency, Need, is_decided_under},
-    kind::CheckKind,
+    is_computed,
+    kind::{CheckKind, VerdictKind},
     panel, weight,
 };
 use crate::{
     assignor::Assignor,
-    judge::{stats::Stats, topic::Fault},
+    judge::{join::by_counts, stats::Stats, topic::Fault},
     observed::diagnose::ObservedTopic,
+    partitioner::catalog::resolve,
     scenario::{Setting, TopicId},
 };
 
@@ -28,13 +31,13 @@ pub struct Skew {
 }
 
 impl Skew {
-    /// `None` if cluster output has no load for the topic.
-    pub fn of_output(topic: &ObservedTopic) -> Option<Self> {
-        let (ratio, load) = (topic.skew?, topic.load());
-        let known = load.iter().flatten().count();
+    /// `None` if cluster output has no load for the topic. It has at least `partitions`.
+    pub fn of_output(topic: &ObservedTopic, partitions: u32) -> Option<Self> {
+        let (ratio, known) = (topic.skew?, topic.load().iter().flatten().count());
+        let count = topic.load().len().max(partitions as usize);
         // The least is reached if every unknown partition equals the busiest known one.
-        let at_least = load.len() as f64 / (known as f64 / ratio + (load.len() - known) as f64);
-        let is_partial = known < load.len();
+        let at_least = count as f64 / (known as f64 / ratio + (count - known) as f64);
+        let is_partial = known < count;
         Some(Self { at_least: if is_partial { at_least } else { ratio }, is_partial, ..Self::observed(ratio) })
     }
 
@@ -45,14 +48,15 @@ impl Skew {
 
 /// Whether a join works.
 pub struct JoinCheck {
-    /// The conditions that fail, whatever the assumed values are. A partitioner that is not simulated fails.
+    /// The conditions that fail, whatever the assumed values are.
     pub failed: Vec<CheckKind>,
+    /// Whether only sampled records show that.
+    pub is_observed: bool,
     /// The assumed values that could fail it.
     pub assumed: Vec<Setting>,
-    /// Whether sampled records cannot tell.
-    pub is_unknown: bool,
-    /// Whether both topics have a salt.
-    pub is_salted: bool,
+    /// Whether it depends on a partitioner that is not simulated.
+    pub has_unknown_partitioner: bool,
+    pub concerns: Vec<Concern>,
 }
 
 impl Report {
@@ -69,60 +73,107 @@ impl Report {
 
     /// Whether a value is assumed, or is a partition count of which sampled records show only a lower bound.
     fn is_open(&self, setting: Setting) -> bool {
-        self.origin(setting) == Origin::Assumed
-            || matches!(setting, Setting::Partitions(topic) if self.count_is_lower_bound(topic))
+        self.origin(setting) == Origin::Assumed || self.is_lower_bound(setting)
     }
 
-    /// The conditions of the join, whichever panel is open. Null keys are [separate](Self::loses_null_keys).
+    fn is_lower_bound(&self, setting: Setting) -> bool {
+        matches!(setting, Setting::Partitions(topic) if self.count_is_lower_bound(topic))
+    }
+
+    /// The conditions of co-partitioning that the settings break, whatever the unset values are.
+    pub(super) fn broken_conditions(&self, policy: Policy) -> Vec<CheckKind> {
+        let known = |setting: fn(TopicId) -> Setting| {
+            let topics = self.topic_ids().filter(|_| self.settings.is_joined_by_key());
+            let is_known = move |setting| !policy.is_unset(self, setting) && !self.is_lower_bound(setting);
+            topics.filter(move |topic| is_known(setting(*topic))).map(|topic| self.topic_summary(topic))
+        };
+        let computed = known(Setting::Client).filter(|topic| is_computed(topic.client));
+        let partitioners: Vec<_> = computed.filter_map(|topic| resolve(topic.client)).collect();
+        let fails =
+            |check| self.verdict.failed().any(|failed| failed == check) && is_decided_under(self, policy, check);
+        let is_broken = |check: &CheckKind| match check {
+            CheckKind::Key => fails(*check) && !self.has_salted_lookup(),
+            CheckKind::Count => by_counts(known(Setting::Partitions).map(|topic| Some(topic.partitions))).is_broken(),
+            CheckKind::Partitioner => {
+                partitioners.iter().any(|one| !one.agrees(&partitioners[0]))
+                    || (fails(*check) && !self.joins_unknown_partitioner())
+            }
+            CheckKind::Consumers => false,
+        };
+        CheckKind::ALL.iter().copied().filter(is_broken).collect()
+    }
+
+    fn joins_unknown_partitioner(&self) -> bool {
+        let is_compared =
+            |topic| self.settings.is_joined_by_key() || (self.has_foreign_key_join() && topic == TopicId::B);
+        self.topic_ids().any(|topic| is_compared(topic) && !is_computed(self.topic_summary(topic).client))
+    }
+
+    /// The conditions of the join and the concerns about it, whichever panel is open.
     #[doc(hidden)]
     pub fn join_check(&self) -> JoinCheck {
-        // The verdict on two samples needs no setting.
-        let is_observed = self.evidence.join.is_some();
-        let is_decided = |check| {
-            let has_counts = || TopicId::PAIR.into_iter().all(|topic| !self.is_open(Setting::Partitions(topic)));
-            match check {
-                _ if is_observed || self.verdict.is_overruled() => true,
-                CheckKind::Count if dependency::counts_differ_under(self, Policy::Check) => has_counts(),
-                _ => is_decided_under(self, Policy::Check, check),
-            }
-        };
-        let required = self.verdict.lights.iter().filter(|check| check.is_required);
-        let failing = required.filter(|check| !check.passes && check.id != CheckKind::Consumers);
-        let mut failed: Vec<_> = failing.map(|check| check.id).filter(|check| is_decided(*check)).collect();
-
-        let topics = dependency::compared_topics(self);
+        let (topics, judgement) = (dependency::compared_topics(self), &self.evidence.judgement);
+        // The verdict on samples of all topics needs no setting.
+        let is_sampled = topics.iter().all(|topic| self.has_sampled_records(*topic));
         let settings = [dependency::counts(&topics), dependency::join(self, Policy::Check, &topics, Need::Result)];
-        let mut assumed = if is_observed { Vec::new() } else { self.deciding(settings.concat()) };
+        let mut assumed = if is_sampled { Vec::new() } else { self.deciding(settings.concat()) };
+        let is_shown = judgement.pair.is_some_and(|pair| pair.shared.is_some() && pair.join.is_broken())
+            || (self.verdict.is_overruled() && (assumed.is_empty() || judgement.faults().next().is_some()));
+        let mut failed = if self.verdict.is_overruled() { Vec::new() } else { self.broken_conditions(Policy::Check) };
+        let is_observed = failed.is_empty() && is_shown && self.verdict.id != VerdictKind::Undecided;
+        let failing = self.verdict.lights.iter().filter(|check| check.fails() && check.id != CheckKind::Consumers);
+        failed.extend(failing.filter(|_| is_observed).map(|check| check.id));
+
         let may_split = !self.is_open(Setting::Assignor) && !self.settings.assignor.is_some_and(Assignor::never_splits);
         if may_split && failed.is_empty() && self.settings.is_joined_by_key() {
-            if self.settings.is_share_group() {
-                failed.push(CheckKind::Consumers);
-            } else if self.is_open(Setting::Consumers) {
+            if self.is_open(Setting::Consumers) && !self.settings.is_share_group() {
                 assumed.push(Setting::Consumers);
-            } else if is_decided(CheckKind::Count) && self.consumers.splits_partitions() {
+            } else if self.settings.is_share_group()
+                || (is_decided_under(self, Policy::Check, CheckKind::Count) && self.consumers.splits_partitions())
+            {
                 failed.push(CheckKind::Consumers);
             }
         }
-        let is_unknown = self.verdict.id == "undecided";
-        JoinCheck { failed, assumed, is_unknown, is_salted: self.has_salted_join() }
+        let concerns = self.concerns_about(Answer::good(AnswerId::Aligned), &[Subject::Join, Subject::Sample]);
+        let has_unknown_partitioner = !is_sampled && self.joins_unknown_partitioner();
+        JoinCheck { failed, is_observed, assumed, has_unknown_partitioner, concerns }
+    }
+
+    /// The concerns about a measured skew. How uneven a load may be is for the caller to say.
+    #[doc(hidden)]
+    pub fn concerns_about_skew(&self) -> Vec<Concern> {
+        self.concerns_about(Answer::good(AnswerId::EvenLoad), &[Subject::Keys, Subject::Traffic])
+    }
+
+    /// Whether other keys could reverse [`answer`](Self::answer).
+    #[doc(hidden)]
+    pub fn rests_on_keys(&self) -> bool {
+        let subjects = panel::subjects(self, self.panel());
+        let is_about_keys = subjects.contains(&Subject::Keys) || subjects.contains(&Subject::Sample);
+        self.observations().is_none() && (is_about_keys || self.answer.reason == Some(Reason::NullKeys))
     }
 
     /// Whether the partitioner of topic A or B is not simulated, so that it may or may not agree with the other.
     #[cfg(feature = "say")]
     pub(crate) fn has_unknown_partitioner(&self) -> bool {
-        use crate::partitioner::{Rule, catalog::resolve};
+        use crate::partitioner::Rule;
         let is_unknown = |topic| {
             resolve(&self.settings.topic(topic).client).is_some_and(|client| matches!(client.rule, Rule::NotComputed))
         };
         TopicId::PAIR.into_iter().any(is_unknown)
     }
 
-    /// The skew of topic A or B. Records that the producer spreads count too. Sampled records count where they are, not where the
-    /// settings would put them.
+    /// The skew of a topic. Records that the producer spreads count too. Cluster output outranks sampled records, which count
+    /// where they are, not where the settings would put them.
     ///
-    /// `None` for other topics, without a load, and for a sample that omits or truncates partitions.
+    /// `None` for a further topic without records, without a load, and for a sample that omits or truncates partitions.
     #[doc(hidden)]
     pub fn partition_skew(&self, topic: TopicId) -> Option<Skew> {
+        let listed =
+            self.observed_topic(topic).and_then(|listed| Skew::of_output(listed, self.topic_summary(topic).partitions));
+        if listed.is_some() {
+            return listed;
+        }
         let Some(coverage) = self.coverage(topic) else { return self.computed_skew(topic) };
         let facts = self.evidence.judgement.topics.get(topic.index())?;
         let count = facts.partitions.unwrap_or(coverage.least_count);
@@ -140,7 +191,8 @@ impl Report {
 
     fn computed_skew(&self, topic: TopicId) -> Option<Skew> {
         let load = self.load.topic(topic);
-        let ratio = load.max_over_mean.filter(|_| TopicId::PAIR.contains(&topic))?;
+        let if_spread = (load.spread_weight > 0.0).then_some(1.0);
+        let ratio = load.max_over_mean.or(if_spread).filter(|_| TopicId::PAIR.contains(&topic))?;
         let assumed =
             self.deciding([dependency::counts(&[topic]), dependency::routing(self, &[topic], Need::Verdict)].concat());
         let at_least = if assumed.is_empty() {

@@ -1,17 +1,9 @@
-//! Derives the final tone of an answer: that of the panel's own answer, changed by a certain problem or by the first reservation.
+//! Derives the final tone of an answer: that of the panel's own answer, changed by its first concern.
+//!
+//! A view of one key or one step is never better than that.
 
-use super::{
-    Answer, Reason, Report,
-    kind::VerdictKind,
-    panel::{self, plan::current_utilization},
-    plan::EPSILON,
-    records::EventOutcome,
-};
-use crate::{
-    judge::topic::{MAX_NULL_SHARE, TopicFacts},
-    scenario::{Panel, TopicId, replay::Story},
-    tone::Tone,
-};
+use super::{Answer, Effect, Reason, Report, kind::CheckKind, panel, records::EventOutcome};
+use crate::{scenario::Panel, tone::Tone};
 
 #[cfg(all(test, feature = "say"))]
 mod tests;
@@ -19,11 +11,9 @@ mod tests;
 impl Report {
     /// Sets [`Report::answer`], which is about the headline: the open panel's result, or the step that its replay shows.
     pub(super) fn conclude(&mut self) {
-        // The reservations about an all-clear read the answer so far.
-        self.answer = panel::answer(self, self.panel());
         let result = self.result(self.panel());
         let step = self.records.as_ref().filter(|records| records.steps > 0).map(|records| records.event(records.step));
-        let is_about_step = result.tone != Tone::Undecided && self.leading_reason(self.panel()).is_none();
+        let is_about_step = result.tone != Tone::Undecided && self.leading_concern(self.panel()).is_none();
         self.answer = match step.filter(|_| is_about_step).map(|event| event?.outcome) {
             None => result,
             Some(None) => result.because(Reason::Step, Tone::None),
@@ -37,40 +27,33 @@ impl Report {
     /// A panel's answer about all its keys, with its final tone.
     pub(crate) fn result(&self, panel: Panel) -> Answer {
         let answer = panel::answer(self, panel);
-        if self.has_suggested_resize() {
-            return answer.because(Reason::AssumedCount, Tone::Undecided);
-        }
-        let has_result = [Answer::MISSING_VALUE, Answer::UNCONFIRMED, Answer::PARTIAL_SAMPLE, Answer::MISSING_DATA]
-            .into_iter()
-            .all(|request| !answer.is(request));
-        let reason = self.leading_reason(panel);
-        if reason == Some(Reason::DamagedKeys) && (has_result || answer.is(Answer::PARTIAL_SAMPLE)) {
-            return Answer { tone: Tone::Undecided, reason, is_mismatch: false, ..answer };
-        }
-        let reason = reason.filter(|_| has_result);
-        let tone = match answer.tone {
-            _ if reason.is_some() && reason == self.problem(panel) => {
-                return Answer { tone: Tone::Problem, reason, is_mismatch: false, ..answer };
-            }
-            Tone::Good if reason.is_some() => Tone::Risk,
-            Tone::Problem if self.doubts_problem(panel) => Tone::Risk,
-            Tone::Good if self.has_open_all_clear() => return answer.because(Reason::AssumedValue, Tone::Undecided),
-            Tone::Problem if self.traced_key_matches(panel) => return answer.because(Reason::ByChance, Tone::Risk),
-            Tone::Risk if self.names_outliers(panel, answer) => return answer.mismatch_because(Reason::TopicsDiffer),
-            tone => tone,
+        let first = self.concerns(panel).into_iter().next().filter(|concern| {
+            let has_result = ![Answer::MISSING_VALUE, Answer::UNCONFIRMED, Answer::MISSING_DATA].contains(&answer);
+            has_result && (answer != Answer::PARTIAL_SAMPLE || concern.effect == Effect::Voids)
+        });
+        let Some(concern) = first else {
+            let is_by_chance = answer.tone == Tone::Problem && self.traced_key_matches(panel);
+            return if is_by_chance { answer.because(Reason::ByChance, Tone::Risk) } else { answer };
         };
-        Answer { tone, reason: reason.or(answer.reason), ..answer }
+        let tone = match (concern.effect, answer.tone) {
+            (Effect::Voids, _) => Tone::Undecided,
+            (effect, _) if effect.is_problem() => Tone::Problem,
+            (_, Tone::Good | Tone::Problem) => Tone::Risk,
+            (_, tone) => tone,
+        };
+        let reason = (tone != answer.tone || concern.reason.label().is_some()).then_some(concern.reason);
+        Answer { tone, reason, is_mismatch: concern.effect == Effect::Mismatch, ..answer }
     }
 
-    /// The problem or reservation that the panel's text starts with.
-    pub(crate) fn leading_reason(&self, panel: Panel) -> Option<Reason> {
-        if let Some(diagnosis) = self.observations() {
-            return self.problem(panel).or_else(|| diagnosis.reservation(panel));
+    /// Whether a key with different partitions, or a lookup that misses, is shown as a problem.
+    pub(crate) fn marks_mismatches(&self, panel: Panel) -> bool {
+        match panel {
+            Panel::Mapping | Panel::Alignment | Panel::Trace | Panel::Consumers => !self.join_ignores(CheckKind::Count),
+            Panel::Records => {
+                !self.concerns(panel).iter().any(|one| matches!(one.reason, Reason::NotReplayed | Reason::SaltedLookup))
+            }
+            _ => true,
         }
-        if panel::answering(self, panel) != panel {
-            return None;
-        }
-        self.about_missing_keys(panel).or_else(|| self.problem(panel)).or_else(|| self.reservation(panel))
     }
 
     /// The answer about one key, which matches or does not, or has nothing to match. It is no better than the whole result.
@@ -98,61 +81,6 @@ impl Report {
             (false, _) | (true, Tone::Problem) => result.because(reason, Tone::Risk),
             (true, _) => result,
         }
-    }
-
-    /// A certain failure that the panel's own answer does not look for. It yields to that answer's problem, except in Plan and Redis.
-    pub(crate) fn problem(&self, panel: Panel) -> Option<Reason> {
-        if let Some(diagnosis) = self.observations() {
-            return diagnosis.problem(panel);
-        }
-        let computed = panel::computed_answer(self, panel);
-        let has_own_problem = computed.is_problem() && self.about_kind_of_join(panel).is_none();
-        let is_about_join = match panel {
-            Panel::Mapping | Panel::Alignment | Panel::Consumers => true,
-            Panel::Trace => panel::trace::slot(self).is_none(),
-            Panel::Records => self.records.as_ref().is_some_and(|records| records.story == Story::Join),
-            _ => false,
-        };
-        match panel {
-            Panel::Plan => {
-                (current_utilization(self.plan.as_deref()?)? > 1.0 + EPSILON).then_some(Reason::OverCapacity)
-            }
-            Panel::Redis => (self.redis.tagging.as_ref()?.collisions > 0).then_some(Reason::CollidingName),
-            _ if has_own_problem => None,
-            Panel::Consumers if computed.tone != Tone::None && self.group_doubts.is_over_capacity() => {
-                Some(Reason::OverCapacity)
-            }
-            _ => (is_about_join && self.loses_null_keys()).then_some(Reason::NullKeys),
-        }
-    }
-
-    /// Whether more than a few records of a join by key have none.
-    #[doc(hidden)]
-    pub fn loses_null_keys(&self) -> bool {
-        let sampled = &self.evidence.judgement.topics;
-        let lacks_keys = |topic| {
-            // A sample also needs a least number of them.
-            if sampled.iter().any(|facts| facts.records.is_some()) {
-                panel::records::null_share(self.settings.topic(topic)) >= MAX_NULL_SHARE
-                    || sampled.iter().any(TopicFacts::lacks_keys)
-            } else {
-                self.null_key_share(topic) >= MAX_NULL_SHARE - EPSILON
-            }
-        };
-        self.settings.is_joined_by_key() && TopicId::PAIR.into_iter().any(lacks_keys)
-    }
-
-    /// Whether the result rests on a new partition count that the user has not given.
-    fn has_suggested_resize(&self) -> bool {
-        !self.is_as_given()
-            && self.records.as_ref().is_some_and(|records| records.resize.is_some() && records.is_count_suggested)
-    }
-
-    /// Whether the headline says that one of three or more topics differs, although the compared pair matches by chance.
-    fn names_outliers(&self, panel: Panel, answer: Answer) -> bool {
-        matches!(panel, Panel::Mapping | Panel::Alignment)
-            && answer.id == VerdictKind::AlignedByLuck.id()
-            && self.outliers().next().is_some()
     }
 
     fn traced_key_matches(&self, panel: Panel) -> bool {

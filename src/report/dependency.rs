@@ -37,7 +37,7 @@ impl Need {
 
 /// The topics that `is_selected` accepts.
 pub(super) fn topics(report: &Report, is_selected: impl Fn(TopicId) -> bool) -> Vec<TopicId> {
-    (0..report.settings.topics as usize).map_while(TopicId::new).filter(|topic| is_selected(*topic)).collect()
+    report.topic_ids().filter(|topic| is_selected(*topic)).collect()
 }
 
 /// Topics A and B, and the further ones in a join by key.
@@ -120,7 +120,9 @@ fn has_schema(report: &Report, topic: TopicId) -> bool {
 /// Whether the known values alone break the join.
 fn join_fails_regardless(report: &Report, policy: Policy) -> bool {
     let breaks = |check| check != CheckKind::Consumers && is_decided_under(report, policy, check);
-    counts_differ_under(report, policy) || report.loses_null_keys() || report.verdict.failed().any(breaks)
+    counts_differ_under(report, policy)
+        || report.topic_losing_null_keys().is_some()
+        || report.verdict.failed().any(breaks)
 }
 
 /// Whether topics that are joined by key are known to have different partition counts.

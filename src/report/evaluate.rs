@@ -14,6 +14,7 @@ use super::{
     consumers::{self, Comparison, Owners},
     context::{Context, Detail, Options},
     evidence,
+    facts::Facts,
     fix::{FixVerifier, Metrics},
     keys, load, observed, panel, redis, settings, topics, trace, verdict, yours,
 };
@@ -61,7 +62,7 @@ pub(super) fn evaluate(scenario: &Scenario, issues: &[Issue], options: &Options,
         report.client_pairs = client_pairs::report(scenario, &report, &compared);
     }
     // A fix that is based on placeholder settings, or on a biased sample, would mislead.
-    if report.lacks_data || !report.missing.is_empty() || panel::needs_wider_sample(&report, open_panel) {
+    if report.facts.lacks_data || !report.missing.is_empty() || panel::needs_wider_sample(&report, open_panel) {
         report.client_pairs = client_pairs::report(scenario, &report, &unset.missing());
         report.verdict.fixes.clear();
         return Ok(report);
@@ -227,18 +228,15 @@ fn shared_sections(
         origins: Origins::default(),
         assumed_rates: Vec::new(),
         pending: Vec::new(),
-        typed: Vec::new(),
-        has_pending_key_check: false,
-        has_cross_slot_error: scenario.observed.sources.iter().any(|source| source.kind == SourceKind::CrossSlot),
-        group_doubts: consumers::doubts::Doubts::of(placements, &topics, &load, &consumers)?,
-        group_with_headroom: None,
-        missing_keys: scenario.missing_rows(),
-        key_damage: scenario.damage(),
-        padded_keys,
-        lacks_data: scenario.lacks_imported_data(),
-        master_shares_as_typed: Vec::new(),
-        #[cfg(feature = "chart")]
-        counterpart: None,
+        facts: Facts {
+            has_cross_slot_error: scenario.observed.sources.iter().any(|source| source.kind == SourceKind::CrossSlot),
+            group_doubts: consumers::doubts::Doubts::of(placements, &topics, &load, &consumers)?,
+            missing_keys: scenario.missing_rows(),
+            key_damage: scenario.damage(),
+            padded_keys,
+            lacks_data: scenario.lacks_imported_data(),
+            ..Facts::default()
+        },
         answer: Answer::default(),
         panel_fixes: Vec::new(),
         // Panels fill in these four. `agreement` is the Trace panel's comparison of partitioners.

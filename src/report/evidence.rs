@@ -86,6 +86,9 @@ pub struct Evidence {
     pub causes: Vec<Cause>,
     #[serde(skip)]
     pub(crate) judgement: Judgement,
+    /// Like `a` and `b`, for the third topic and the later ones.
+    #[serde(skip)]
+    pub(crate) further: Vec<Option<Found>>,
 }
 
 /// The result of identifying one topic's producers from the partitions in which its records were observed.
@@ -278,7 +281,9 @@ pub(super) fn report(
     let sample = |id: TopicId| judgement.topics.get(id.index())?.sample();
     let shared = sample(TopicId::A).zip(sample(TopicId::B)).map(|(a, b)| a.shared(b));
     let join = shared.map(|shared| JoinSeen { keys: shared.keys, apart: shared.apart });
-    Ok(Evidence { verdict, join, causes: Vec::new(), a, b, judgement })
+    let further =
+        scenario.topics().skip(2).map(|(id, _)| identify_topic(scenario, id, budget)).collect::<Resumable<_>>()?;
+    Ok(Evidence { verdict, join, causes: Vec::new(), a, b, judgement, further })
 }
 
 /// Adds the data for the Producer panel's charts.

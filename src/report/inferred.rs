@@ -81,10 +81,10 @@ impl Report {
     /// Whether a topic has sampled records, and its settings compute the partition of each. That need not identify the client.
     pub(super) fn reproduces_sample(&self, topic: TopicId) -> bool {
         let Some(evidence) = self.evidence_of(topic) else { return false };
-        let settings = self.settings.topic(topic);
+        let settings = self.topic_summary(topic);
         evidence.candidates.iter().any(|candidate| {
-            (&candidate.client, candidate.format.id(), candidate.partitions)
-                == (&settings.client, settings.format.id(), settings.partitions)
+            (&*candidate.client, candidate.format.id(), candidate.partitions)
+                == (settings.client, settings.format.id(), settings.partitions)
                 && candidate.explained == evidence.records_with_key
         })
     }
@@ -94,7 +94,7 @@ impl Report {
         match topic {
             TopicId::A => self.evidence.a.as_ref(),
             TopicId::B => self.evidence.b.as_ref(),
-            _ => None,
+            _ => self.evidence.further.get(topic.index() - TopicId::PAIR.len())?.as_ref(),
         }
     }
 

@@ -14,12 +14,12 @@
 use alloc::{boxed::Box, collections::BTreeSet, format, string::String, vec, vec::Vec};
 use core::cell::OnceCell;
 
-use super::{Reason, Report, evidence::Found, label};
+use super::{Report, evidence::Found, label};
 use crate::{
     hash::crc32,
     observed::{
         Diagnosis, Field, Note, Observed, SourceKind,
-        diagnose::{Caveat, Context, Finding, FindingPanel, ObservedTopic, Sample},
+        diagnose::{Caveat, Context, Finding, FindingKind, FindingPanel, ObservedTopic, Sample},
     },
     order::tree_of,
     partitioner::{PartitionCount, Placement, Rule, catalog::ROWS as CLIENTS},
@@ -54,25 +54,6 @@ impl Report {
     }
 }
 
-impl Diagnosis {
-    /// A certain failure that the panel's leading finding does not look for.
-    pub(super) fn problem(&self, panel: Panel) -> Option<Reason> {
-        self.lead(panel.id()).filter(|lead| panel == Panel::Redis && lead.tone != Tone::Problem)?;
-        let crossing = self.caveats.iter().map(|caveat| match caveat {
-            Caveat::Note { note: Note::CrossSlotCommands | Note::CrossSlotTransactions, n, .. } => *n,
-            _ => 0,
-        });
-        Some(crossing.fold(0, u64::saturating_add)).filter(|count| *count > 0).map(Reason::CrossSlotTraffic)
-    }
-
-    /// Why the panel's leading finding is no all-clear for the whole output, although it shows no problem.
-    pub(super) fn reservation(&self, panel: Panel) -> Option<Reason> {
-        self.lead(panel.id()).filter(|lead| panel != Panel::Redis && lead.tone == Tone::Good)?;
-        let is_reordered = panel == Panel::Consumers && self.topics.iter().any(|topic| topic.is_reordered);
-        self.group_with_problem.as_ref().map(|_| Reason::OtherGroup).or(is_reordered.then_some(Reason::AssumedOrder))
-    }
-}
-
 /// Diagnoses the scenario's cluster output; `None` if it has none.
 ///
 /// `producers_a` is the result of identifying topic A's producers from its sampled records. `answers_panel` tells whether a finding
@@ -94,8 +75,13 @@ pub(super) fn report(
         .retain(|caveat| !matches!(caveat, Caveat::Note { note: Note::UnreadCommands, m, .. } if Some(*m) != checksum));
     // The Redis panel needs no keys to evaluate a command that the user typed.
     let has_redis_command = scenario.evaluates_command();
-    let keys_can_answer = !scenario.rows.is_empty() || has_redis_command;
     let headline_finding = diagnosis.lead(scenario.view.panel.id());
+    // Nor do the settings need any to answer for a join, unless an error about it leaves the partition counts open.
+    let asks_about_join = cluster_output.computed
+        && scenario.view.panel == Panel::Mapping
+        && scenario.compares_topics()
+        && headline_finding.is_none_or(|finding| finding.id != FindingKind::CountUnknown);
+    let keys_can_answer = !scenario.rows.is_empty() || has_redis_command || asks_about_join;
     let output_can_answer = headline_finding.is_some_and(answers_panel);
     let user_prefers_keys = cluster_output.computed;
     let has_input_table = !scenario.data.is_empty();

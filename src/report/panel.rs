@@ -12,7 +12,7 @@
 //! To add a panel:
 //!
 //! 1. Add a `Panel` variant in `src/scenario.rs`.
-//! 2. Write its answer enum and `PanelModel` in a new file of `src/report/panel`, and its `PanelText` in one of `src/say/panel`.
+//! 2. Write its answer enum and `PanelModel`, with its subjects, in a new file of `src/report/panel`, and its `PanelText` in one of `src/say/panel`.
 //!    Register them in the two `panel.rs` files. For numbers of its own, add a field to `Report` in `src/report.rs`, start it
 //!    empty in `src/report/evaluate.rs`, and fill it in `analyze`.
 //! 3. Add the messages `tabs.ID` and `tabs.asks.ID`.
@@ -26,7 +26,7 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    Answer, Fix, Report,
+    Answer, AnswerId, Fix, Report, Subject,
     assumptions::{Policy, Unset},
     context::Context,
     dependency::{self, Dependency, Need},
@@ -68,6 +68,8 @@ pub(super) struct PanelModel {
     pub analyze: for<'a> fn(&'a Context) -> Resumable<Option<ReportUpdate<'a>>>,
     /// Its answer. This is also called while another panel is open, when its own section may be missing.
     pub answer: fn(&Report) -> Answer,
+    /// What its answer makes a claim about, which selects the rules that look for [concerns](super::concern).
+    pub subjects: fn(&Report) -> Vec<Subject>,
     /// The settings that its answer depends on, and what each is needed for.
     pub dependencies: fn(&Report, Policy) -> Vec<Dependency>,
     /// Whether its answer depends on the traffic of the whole topic, which a capped or partial sample does not show.
@@ -93,8 +95,9 @@ pub(super) struct PanelModel {
 /// A panel that computes nothing extra and has no fixes of its own.
 const DEFAULT: PanelModel = PanelModel {
     analyze: |_| Ok(None),
-    // Placeholders: every panel overrides these two.
+    // Placeholders: every panel overrides these three.
     answer: |_| Answer::NO_KEYS,
+    subjects: |_| Vec::new(),
     dependencies: |_, _| Vec::new(),
     needs_whole_topic: |_| false,
     fixes: |_, _| Ok(Vec::new()),
@@ -130,7 +133,7 @@ pub(super) fn model(panel: Panel) -> &'static PanelModel {
 ///
 /// [`Report::result`] adds the reservations and further problems.
 pub(crate) fn answer(report: &Report, panel: Panel) -> Answer {
-    if report.lacks_data {
+    if report.facts.lacks_data {
         return Answer::MISSING_DATA;
     }
     if let Some(diagnosis) = report.observations() {
@@ -158,6 +161,15 @@ pub(crate) fn answering(report: &Report, panel: Panel) -> Panel {
 /// A panel's answer if every assumed value is right.
 pub(crate) fn computed_answer(report: &Report, panel: Panel) -> Answer {
     (model(answering(report, panel)).answer)(report)
+}
+
+pub(super) fn subjects(report: &Report, panel: Panel) -> Vec<Subject> {
+    (model(answering(report, panel)).subjects)(report)
+}
+
+/// The subjects whose condition holds.
+fn those<const N: usize>(subjects: [(Subject, bool); N]) -> Vec<Subject> {
+    subjects.into_iter().filter_map(|(subject, holds)| holds.then_some(subject)).collect()
 }
 
 /// The fixes that the open panel offers.

@@ -137,6 +137,17 @@ pub struct PlanReport {
     pub lag: Option<LagReport>,
 }
 
+impl PlanReport {
+    /// The busiest consumer's share of its capacity: at the end of the lag model, or else with the recommended partition count.
+    pub(crate) fn final_utilization(&self) -> Option<f64> {
+        let Some(phase) = self.lag.as_ref().and_then(|lag| lag.phases.last()) else {
+            return self.recommended.utilization;
+        };
+        let rates = phase.consumers.iter().map(|partitions| lag::sum(&phase.rates, partitions));
+        Some(rates.fold(0.0, f64::max) / phase.capacity)
+    }
+}
+
 /// The result of one partition count in a [`PlanReport`]: the busiest consumer's load, and the number of keys that move.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]

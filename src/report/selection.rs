@@ -26,7 +26,7 @@ impl Report {
             if !unlisted.is_empty() {
                 self.list(&Placements::new(scenario, budget)?, &Vec::from_iter(unlisted));
             }
-            self.typed.clone_from(&typed);
+            self.facts.typed.clone_from(&typed);
             Ok(typed.to_vec())
         })
     }

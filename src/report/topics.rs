@@ -37,6 +37,8 @@ pub struct TopicRow {
     /// The settings that differ from those of class 0, the largest group of co-partitioned topics: any of `key` (key columns, salt or key
     /// format), `count` (the partition count) and `partitioner`. Empty in class 0.
     pub differs: Vec<CheckKind>,
+    #[serde(skip)]
+    pub(crate) null_percent: u8,
 }
 
 /// The [`TopicRow::class`] with the most topics, with which the others are compared.
@@ -86,6 +88,7 @@ pub(super) fn report(scenario: &Scenario) -> Vec<TopicRow> {
             client: topic.client.id().into(),
             format: topic.format,
             schema: topic.schema,
+            null_percent: topic.null_share,
             class,
             differs: if class == LARGEST_CLASS { Vec::new() } else { differences(scenario, reference, topic) },
         }));
@@ -162,6 +165,8 @@ pub(crate) struct TopicSummary<'a> {
     pub format: Format,
     /// The schema id, which only Schema Registry formats use.
     pub schema: u32,
+    /// The percentage of records that the settings give a null key.
+    pub null_percent: u8,
 }
 
 #[cfg(feature = "say")]
@@ -181,6 +186,10 @@ impl Report {
 }
 
 impl Report {
+    pub(crate) fn topic_ids(&self) -> impl Iterator<Item = TopicId> + use<> {
+        (0..self.settings.topics as usize).map_while(TopicId::new)
+    }
+
     pub(crate) fn topic_summary(&self, topic: TopicId) -> TopicSummary<'_> {
         if let Some(row) = self.topics.iter().find(|row| row.id == topic) {
             return TopicSummary {
@@ -189,6 +198,7 @@ impl Report {
                 client: &row.client,
                 format: row.format,
                 schema: row.schema,
+                null_percent: row.null_percent,
             };
         }
         let pair = self.settings.topic(topic);
@@ -198,6 +208,7 @@ impl Report {
             client: &pair.client,
             format: pair.format,
             schema: pair.schema,
+            null_percent: pair.null_share,
         }
     }
 }

@@ -21,7 +21,7 @@ pub(super) fn explanation(voice: &Voice) -> Option<Text> {
     if voice.panel != report.panel()
         || !report.has_all_clear()
         || !is_needed
-        || report.leading_reason(voice.panel).is_some()
+        || report.leading_concern(voice.panel).is_some()
     {
         return None;
     }
@@ -37,7 +37,7 @@ fn reason(voice: &Voice) -> Option<Text> {
     if !is_aligned || report.has_open_all_clear() {
         return None;
     }
-    let topics = || (0..report.settings.topics as usize).map_while(TopicId::new).map(|id| report.topic_summary(id));
+    let topics = || report.topic_ids().map(|id| report.topic_summary(id));
     let format = if topics().all(|topic| topic.format.id() == a.format.id()) {
         assumed::value(voice, Need::Detail.of(Setting::Format(TopicId::A)))
     } else {

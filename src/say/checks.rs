@@ -24,8 +24,9 @@ pub(super) fn co_partitioning(voice: &Voice) -> Vec<SaidLight> {
     }
     // A check of a placeholder would say nothing about the user's topics, and an assumed schema id or key format passes none.
     let fails = |kind| report.verdict.failed().any(|failed| failed == kind);
-    let is_shown =
-        |kind| is_decided(report, kind) && (fails(kind) || kind != CheckKind::Key || !report.has_pending_key_check);
+    let is_shown = |kind| {
+        is_decided(report, kind) && (fails(kind) || kind != CheckKind::Key || !report.facts.has_pending_key_check)
+    };
     let checks = report.verdict.checks().iter().filter(|check| is_shown(check.id));
     checks.map(|check| describe(voice, check)).collect()
 }

@@ -130,7 +130,7 @@ fn null_keys_in(voice: &Voice, load: Overall) -> Text {
 pub(super) fn partitions_of(voice: &Voice, key: Text, [a, b]: [Route; 2]) -> Text {
     let settings = &voice.report.settings;
     let id = match (a.partition, b.partition) {
-        (Some(a), Some(b)) if a == b && voice.report.reservation_about_match().is_some() => "say.key.chance",
+        (Some(a), Some(b)) if a == b && voice.report.matches_by_chance() => "say.key.chance",
         // "… in both topics."
         (Some(a), Some(b)) if a == b => "say.key.one",
         (Some(_), Some(_)) => "say.key",

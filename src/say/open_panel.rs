@@ -113,7 +113,7 @@ impl Voice<'_> {
         links_to_other_panels.extend(slot.map(|text| SaidNext { panel: Panel::Redis.id(), text: text.plain() }));
         let checks = if answer == Answer::UNCONFIRMED { Vec::new() } else { (text.checks)(self) };
         SaidVerdict {
-            id: answer.id,
+            id: answer.id.id(),
             tone: self.report.answer.tone,
             lights: checks,
             fixes,
@@ -322,7 +322,10 @@ impl Voice<'_> {
         let scaled = |sum| self.message_with("assumed.scaledShares", &values![share = self.percent(Some(sum))]);
         let of_panel = (headline_text(self).caveat)(self);
         Text::join([
-            self.count_if_any("groups.padded", if self.report.keys.distinct > 1 { self.report.padded_keys } else { 0 }),
+            self.count_if_any(
+                "groups.padded",
+                if self.report.keys.distinct > 1 { self.report.facts.padded_keys } else { 0 },
+            ),
             of_panel,
             producers::versions(self),
             facts::caveats(self),

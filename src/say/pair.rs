@@ -375,7 +375,8 @@ pub(super) fn advice(voice: &Voice) -> Option<String> {
         return Some(voice.message_with(id, &values![command = sample("TOPIC", None)]).plain());
     }
     let has_failed_check = verdict.failed().next().is_some();
-    if !answer.is_problem_of_pair() || !has_failed_check || voice.report.doubts_problem(voice.panel) {
+    let is_doubted = voice.report.leading_concern(voice.panel).is_some_and(|concern| concern.effect.doubts_problem());
+    if !answer.is_problem_of_pair() || !has_failed_check || is_doubted {
         return None;
     }
     let only_assignment_fails = failed_conditions(voice).is_empty();

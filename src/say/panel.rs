@@ -145,12 +145,12 @@ pub(super) fn regular_text(voice: &Voice) -> &'static PanelText {
 
 /// The text of the verdict, with its checks, fixes and notes. It is [`headline_text`], except that a missing setting always withholds them.
 pub(super) fn displayed_text(voice: &Voice) -> &'static PanelText {
-    if lacks_setting(voice) && !voice.report.lacks_data { &missing::TEXT } else { headline_text(voice) }
+    if lacks_setting(voice) && !voice.report.facts.lacks_data { &missing::TEXT } else { headline_text(voice) }
 }
 
 /// Whether the answer comes from sampled records, above charts that are computed from the settings.
 pub(super) fn yields_to_records(voice: &Voice) -> bool {
-    report::panel::answering(voice.report, voice.panel) != voice.panel && !voice.report.lacks_data
+    report::panel::answering(voice.report, voice.panel) != voice.panel && !voice.report.facts.lacks_data
 }
 
 /// The text of the headline and its caveats.
@@ -160,7 +160,7 @@ pub(super) fn headline_text(voice: &Voice) -> &'static PanelText {
 
 /// The text of the charts: the panel's regular text, unless a diagnosis of cluster output or a request for input replaces it.
 pub(super) fn drawn_text(voice: &Voice) -> &'static PanelText {
-    if voice.report.lacks_data {
+    if voice.report.facts.lacks_data {
         &missing_data::TEXT
     } else if diagnoses_cluster_output(voice) {
         &cluster_output::TEXT
@@ -184,12 +184,12 @@ pub(super) fn chart_area_text(voice: &Voice) -> &'static PanelText {
 
 /// Whether the headline comes with editable settings: in an own scenario, unless it shows a diagnosis of cluster output or lacks its data.
 pub(super) fn is_editable(voice: &Voice) -> bool {
-    voice.report.settings.is_own && !diagnoses_cluster_output(voice) && !voice.report.lacks_data
+    voice.report.settings.is_own && !diagnoses_cluster_output(voice) && !voice.report.facts.lacks_data
 }
 
 /// Whether the panel asks for withheld data, a missing setting, the offsets or a wider sample, instead of answering.
 pub(super) fn asks_for_input(voice: &Voice) -> bool {
-    voice.report.lacks_data || asks_for_setting(voice) || needs_wider_sample(voice.report, voice.panel)
+    voice.report.facts.lacks_data || asks_for_setting(voice) || needs_wider_sample(voice.report, voice.panel)
 }
 
 /// The table with this id. A diagnosis offers only the tables that it displays; otherwise those of every panel are available.

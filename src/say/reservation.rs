@@ -7,54 +7,59 @@ use alloc::{
 
 use super::{
     Sentence, Text, Voice, conditional, fields, names,
-    panel::{asks_for_input, headline_text, load},
+    panel::{asks_for_input, cluster_output, headline_text, load},
 };
 use crate::{
-    report::{self, Reason, Report, fix::group::library_without_assignor, load::traits::Order},
+    report::{self, Reason, Report, concern::Concern, fix::group::library_without_assignor, load::traits::Order},
     scenario::{Join, Panel, TopicId, candidates::Damage},
     tone::Tone,
 };
 
 /// Its name, for a card, a table or a preview.
 pub(super) fn label(voice: &Voice, reservation: Reason) -> Text {
-    voice.message(match reservation {
-        Reason::KeyedByTime(_) => "reserved.time",
-        Reason::MostlyKeyless(_) => "reserved.keyless",
-        Reason::UnevenPartitions(_) | Reason::UnevenConsumers | Reason::DoubledPartitions(_) => "reserved.uneven",
-        Reason::NoHeadroom => "reserved.headroom",
-        Reason::OverCapacity => "reserved.overCapacity",
-        Reason::NullKeys if voice.report.settings.join == Join::Global => "reserved.nulls.may",
-        Reason::NullKeys => "reserved.nulls",
-        Reason::SaltedJoin | Reason::SaltedLookup => "reserved.salted",
-        Reason::SplitElsewhere => "reserved.split",
-        Reason::ByChance => "reserved.chance",
-        Reason::AssumedGroup => "reserved.group",
-        Reason::SpareConsumers(..) => "reserved.spare",
-        Reason::OneTopic(_) => "reserved.oneTopic",
-        Reason::OneSlotForAllIds => "reserved.oneSlot",
-        Reason::CollidingName => "reserved.collision",
-        Reason::DamagedKeys => "reserved.damaged",
-        _ => "reserved.partly",
-    })
+    match reservation {
+        Reason::NullKeys if voice.report.settings.join == Join::Global => voice.message("reserved.nulls.may"),
+        _ => reservation.label().map_or_default(|id| voice.message(id)),
+    }
+}
+
+impl Voice<'_> {
+    /// The reason of the concern that the panel's text starts with.
+    pub(super) fn leading_reason(&self) -> Option<Reason> {
+        Some(self.report.leading_concern(self.panel)?.reason)
+    }
+
+    /// The sentence that states a concern; empty if only a panel's own headline does.
+    #[doc(hidden)]
+    pub fn concern(&self, concern: Concern) -> Text {
+        explain(self, concern, Sentence::default()).0
+    }
 }
 
 /// The panel's headline, led by its reservation if it has one.
 pub(super) fn headline(voice: &Voice) -> Sentence {
     let (report, plain) = (voice.report, (headline_text(voice).headline)(voice));
-    let Some(reservation) = report.leading_reason(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
-    let about_pin = report.settings.pin.filter(|_| reservation != Reason::DamagedKeys).map(|_| plain.rest.clone());
+    let Some(concern) = report.leading_concern(voice.panel).filter(|_| !asks_for_input(voice)) else { return plain };
+    let about_pin = report.settings.pin.filter(|_| concern.reason != Reason::DamagedKeys).map(|_| plain.rest.clone());
     let counts = plain.counts.clone();
-    let (lead, rest) = explain(voice, reservation, plain);
+    let (lead, rest) = explain(voice, concern, plain);
     Sentence { counts, lead, rest: about_pin.unwrap_or(rest) }
 }
 
 /// The lead and the explanation that replace those of the `plain` headline.
-fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) {
-    let report = voice.report;
+#[expect(clippy::too_many_lines, reason = "one arm for each reason")]
+fn explain(voice: &Voice, Concern { reason, topic, count: n, .. }: Concern, plain: Sentence) -> (Text, Text) {
+    let (report, has_topic, topic) = (voice.report, topic.is_some(), topic.unwrap_or(TopicId::A));
+    let name = || values![topic = voice.shorten(report.topic_summary(topic).name)];
+    let about_load = |id, share: Option<f64>| {
+        let values =
+            values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
+        load::candidates::under_key_column(voice, voice.message_with(id, &values))
+    };
     let both = |lead, rest| (voice.message(lead), voice.message(rest));
-    match reservation {
-        Reason::MissingKeys(keys) => {
-            (voice.message_with("reserved.missing.lead", &values![n = keys]), voice.message("reserved.missing.rest"))
+    match reason {
+        Reason::MissingKeys => {
+            (voice.message_with("reserved.missing.lead", &values![n = n]), voice.message("reserved.missing.rest"))
         }
         Reason::DamagedKeys => damaged_keys(voice),
         Reason::NotNeeded if report.settings.join == Join::Global => {
@@ -65,20 +70,15 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::NoTimeout => both("reserved.timeout.lead", "reserved.timeout.rest"),
         Reason::OverCapacity => over_capacity(voice, plain),
         Reason::CollidingName => collision(voice).unwrap_or_default(),
-        Reason::CrossSlotTraffic(n) => {
-            let count = u32::try_from(n).unwrap_or(u32::MAX);
-            (voice.count_if_any("reserved.crossing", count), Text::join([plain.lead, plain.rest]))
-        }
+        Reason::CrossSlotTraffic => (voice.count_if_any("reserved.crossing", n), Text::join([plain.lead, plain.rest])),
         Reason::OtherGroup => other_group(voice).unwrap_or_default(),
         Reason::AssumedOrder => both("reserved.order.lead", "reserved.order.rest"),
         Reason::UnorderedTable => both("reserved.table.lead", "reserved.table.rest"),
         Reason::SaltedLookup => both("reserved.saltedLookup.lead", "reserved.saltedLookup.rest"),
-        Reason::DoubledPartitions(n) => {
-            (voice.count_if_any("reserved.doubled", n), Text::join([plain.lead, plain.rest]))
-        }
+        Reason::DoubledPartitions => (voice.count_if_any("reserved.doubled", n), Text::join([plain.lead, plain.rest])),
         Reason::OtherDefault => other_default(voice),
         Reason::NoHeadroom => {
-            let values = values![share = voice.percent(report.utilization())];
+            let values = values![share = voice.percent(report.plan.as_ref().and_then(|plan| plan.final_utilization()))];
             (voice.message_with("reserved.headroom.lead", &values), Text::join([plain.lead, plain.rest]))
         }
         Reason::SkippedKeys => {
@@ -92,13 +92,15 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::NullKeys => {
             let may_look_up = report.settings.join == Join::Global;
             let lead = if may_look_up { "reserved.nulls.global" } else { "reserved.nulls.lead" };
-            (voice.message(lead), Text::join([null_keys(voice), plain.lead]))
+            (voice.message(lead), Text::join([null_keys(voice, topic), plain.lead]))
         }
         Reason::MissingAssignor => missing_assignor(voice),
-        Reason::UncheckedTopic(topic) => {
-            let name = voice.shorten(report.topic_summary(topic).name);
-            (voice.message_with("reserved.unchecked", &values![topic = name]), plain.lead)
+        Reason::UncheckedTopic if report.has_sampled_records(topic) => {
+            (voice.message_with("reserved.unchecked.sample", &name()), plain.lead)
         }
+        Reason::UncheckedTopic => (voice.message_with("reserved.unchecked", &name()), plain.lead),
+        Reason::NotCoPartitioned => (voice.message("reserved.differ"), Text::join([differences(voice), plain.lead])),
+        Reason::ObservedBreak => (voice.message("reserved.break.lead"), observed_break(voice)),
         Reason::UncountedRecords => both("reserved.uncounted", "reserved.uncounted.rest"),
         Reason::SaltedJoin => {
             let is_unused = report.settings.a.salted == "hot" && report.keys.distinct > 0 && !report.has_salted_keys();
@@ -113,12 +115,12 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
         Reason::OtherHotKeys => (voice.message("reserved.otherHotKeys"), plain.lead),
         Reason::OneSlotForAllIds => (one_slot_for_all_ids(voice), Text::join([plain.lead, plain.rest])),
         Reason::ByChance => (voice.message("reserved.chance.lead"), plain.rest),
-        Reason::SpareConsumers(n) => {
+        Reason::SpareConsumers => {
             let topic = report.plan.as_ref().map_or(TopicId::A, |plan| plan.of);
             let values = values![n = n, topic = voice.topic_name(report.settings.topic(topic))];
             (voice.plural_message("reserved.spare.lead", &values, n), Text::join([plain.lead, plain.rest]))
         }
-        Reason::OneTopic(topic) => {
+        Reason::OneTopic => {
             let values = values![topic = voice.topic_name(report.settings.topic(topic))];
             (conditional::under(voice, voice.message_with("reserved.oneTopic.lead", &values), &plain.lead), plain.rest)
         }
@@ -126,33 +128,20 @@ fn explain(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) 
             let group = voice.count_if_any("reserved.group.lead", report.consumers.members);
             (conditional::under(voice, group, &plain.lead), plain.rest)
         }
-        _ => explain_load(voice, reservation, plain),
-    }
-}
-
-/// The same for the reasons that concern the spread of the traffic.
-fn explain_load(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, Text) {
-    let report = voice.report;
-    let about = |id, topic, share: Option<f64>| {
-        let values =
-            values![inTopic = load::in_topic(voice, report.settings.topic(topic)), share = voice.percent(share)];
-        load::candidates::under_key_column(voice, voice.message_with(id, &values))
-    };
-    match reservation {
-        Reason::KeyedByTime(topic) => {
+        Reason::KeyedByTime => {
             let is_salted = report.load.topic(topic).traits.order == Order::LostToSalt;
             let rest = if is_salted { "reserved.time.salted" } else { "reserved.time.rest" };
-            (about("reserved.time.lead", topic, None), voice.message(rest))
+            (about_load("reserved.time.lead", None), voice.message(rest))
         }
-        Reason::MostlyKeyless(topic) => {
+        Reason::MostlyKeyless => {
             let traits = report.load.topic(topic).traits;
             let has_blank_cells = traits.hashes_empty_key && report.settings.topic(topic).null_share == 0;
             let rest = load::clustered_null_keys(voice, topic)
                 .unwrap_or_else(|| if has_blank_cells { voice.message("reserved.keyless.rest") } else { plain.lead });
-            (about("reserved.keyless.lead", topic, Some(traits.keyless_share)), rest)
+            (about_load("reserved.keyless.lead", Some(traits.keyless_share)), rest)
         }
-        Reason::UnevenPartitions(topic) => {
-            (about("reserved.uneven.lead", topic, report.load.topic(topic).busiest_share), plain.rest)
+        Reason::UnevenPartitions if has_topic => {
+            (about_load("reserved.uneven.lead", report.load.topic(topic).busiest_share), plain.rest)
         }
         Reason::UnevenConsumers => {
             let group = &report.consumers;
@@ -160,8 +149,16 @@ fn explain_load(voice: &Voice, reservation: Reason, plain: Sentence) -> (Text, T
                 values![n = group.busiest.unwrap_or(0).to_string(), share = voice.percent(group.busiest_share)];
             (voice.message_with("reserved.uneven.consumer", &values), plain.rest)
         }
-        // The panel's own headline states the others.
-        _ => (plain.lead, plain.rest),
+        // The panel's own headline states these.
+        Reason::UnevenPartitions
+        | Reason::AssumedCount
+        | Reason::AssumedValue
+        | Reason::HigherCount
+        | Reason::TopicsDiffer
+        | Reason::Step
+        | Reason::ChosenTag
+        | Reason::SplitGroups
+        | Reason::GuessedGroups => (plain.lead, plain.rest),
     }
 }
 
@@ -181,7 +178,7 @@ fn over_capacity(voice: &Voice, plain: Sentence) -> (Text, Text) {
         let values = values![ratio = voice.words.ratio(report::panel::plan::current_utilization(plan))];
         return (voice.message_with("reserved.overCapacity.now", &values), Text::join([plain.lead, plain.rest]));
     }
-    let values = values![ratio = voice.words.ratio(voice.report.group_doubts.utilization)];
+    let values = values![ratio = voice.words.ratio(voice.report.facts.group_doubts.utilization)];
     let label = voice.plain_message("reserved.overCapacity.plan");
     let to_plan =
         if voice.is_in_page { fields::button("panel", Panel::Plan.id(), label) } else { format!("{label}.").into() };
@@ -207,8 +204,19 @@ fn collision(voice: &Voice) -> Option<(Text, Text)> {
     Some((voice.count_if_any("groups.collisions", rename.collisions()), rest))
 }
 
+/// How the topics of a join differ.
+fn differences(voice: &Voice) -> Text {
+    super::topics::first_difference(voice).unwrap_or_else(|| super::pair::causes(voice))
+}
+
+/// The finding that shows a join to fail.
+fn observed_break(voice: &Voice) -> Text {
+    let found = voice.report.observed.as_deref().zip(voice.report.finding_that_breaks_join());
+    found.map_or_default(|(diagnosis, finding)| cluster_output::headline_of(voice, diagnosis, finding))
+}
+
 fn damaged_keys(voice: &Voice) -> (Text, Text) {
-    let lead = match voice.report.key_damage.unwrap_or_default() {
+    let lead = match voice.report.facts.key_damage.unwrap_or_default() {
         Damage::Rounded => "reserved.damaged.rounded",
         Damage::Truncated => "reserved.damaged.truncated",
         Damage::Decimals => "reserved.damaged.decimals",
@@ -225,14 +233,19 @@ fn missing_assignor(voice: &Voice) -> (Text, Text) {
 
 /// The library's default assignor, and the assumed one.
 fn other_default(voice: &Voice) -> (Text, Text) {
-    let Some(default) = voice.report.group_doubts.other_default else { return Default::default() };
+    let Some(default) = voice.report.facts.group_doubts.other_default else { return Default::default() };
     let assumed = names::assignor_name(voice.report.settings.assignor_id(), &voice.words);
     let values = values![library = default.client, default = default.name, assumed = assumed];
     (voice.message_with("reserved.default.lead", &values), voice.message_with("reserved.default.rest", &values))
 }
 
 /// The share of the null keys in each joined topic, and what becomes of them.
-fn null_keys(voice: &Voice) -> Text {
+fn null_keys(voice: &Voice, topic: TopicId) -> Text {
+    if !TopicId::PAIR.contains(&topic) {
+        let (name, share) = (voice.report.topic_summary(topic).name, voice.report.null_key_share(topic));
+        return voice
+            .message_with("reserved.nulls.stream", &values![b = voice.shorten(name), shareB = voice.percent(share)]);
+    }
     let shares = TopicId::PAIR.map(|topic| voice.report.null_key_share(topic));
     let [a, b] = TopicId::PAIR.map(|topic| voice.topic_name(voice.report.settings.topic(topic)));
     let id = match shares {
@@ -247,11 +260,11 @@ fn null_keys(voice: &Voice) -> Text {
 /// Starts the lead of a fix's preview with the reservation about its result, which `after` describes. A removed hot partition is first.
 pub(super) fn before_preview(before: &Report, after: &Voice, lead: Text) -> Text {
     // The preview's explanation names a problem.
-    let reservation = after.report.leading_reason(after.panel).filter(|_| after.report.problem(after.panel).is_none());
-    let Some(reservation) = reservation else { return lead };
+    let concern = after.report.leading_concern(after.panel).filter(|concern| !concern.effect.is_problem());
+    let Some(Concern { reason: reservation, .. }) = concern else { return lead };
     let was_hot = after.panel == Panel::Load && TopicId::PAIR.into_iter().any(|topic| before.is_skewed(topic));
     let mut label = label(after, reservation);
-    if was_hot && !after.report.answer.is_problem() && !matches!(reservation, Reason::KeyedByTime(_)) {
+    if was_hot && !after.report.answer.is_problem() && !matches!(reservation, Reason::KeyedByTime) {
         label = conditional::continued(after, after.message("reserved.noLongerHot"), " ", &label);
     }
     conditional::continued(after, label, ": ", &lead)
@@ -406,6 +419,13 @@ mod tests {
             let (_, headline, _) = answer(&format!("patterns=cust-<1..900>&{fields}"));
             assert!(headline.contains(part), "{headline}");
         }
+    }
+
+    #[test]
+    fn every_concern_is_named_by_a_message() {
+        let words = Words::of(Lang::En);
+        let labels = crate::report::Reason::ALL.iter().filter_map(|reason| reason.label());
+        assert_eq!(labels.filter(|id| !words.has(id)).collect::<alloc::vec::Vec<_>>(), [""; 0]);
     }
 
     #[test]

@@ -79,11 +79,11 @@ fn from_settings(voice: &Voice, is_certain: bool) -> (Text, Option<bool>) {
             (voice.message_with("assumed.marked", &values![value = difference(voice, *check)]), None)
         }
         (None, None) if report.has_salted_join() => (voice.message("topics.card.salted"), None),
-        (None, None) if report.joins_null_keys() => {
+        (None, None) if report.topic_with_null_keys().is_some() => {
             let is_global = report.settings.join == crate::scenario::Join::Global;
             (voice.message(if is_global { "topics.card.keyless.global" } else { "topics.card.keyless" }), None)
         }
-        (None, None) if is_certain && !report.has_pending_key_check => {
+        (None, None) if is_certain && !report.facts.has_pending_key_check => {
             (voice.message("topics.card.aligned"), Some(true))
         }
         (None, None) => (voice.message("topics.card.sameSettings"), None),

@@ -25,6 +25,14 @@ const restored: Promise<void> = element.restore(element.link, element.beside);
 
 const words: string = element.sentence;
 const together: number = element.report?.alignment.keysTogether ?? 0;
+const answer = element.report?.answer;
+const moves: boolean = answer?.id === 'keys-move' && answer.tone === 'off' && answer.reason !== 'damaged-keys';
+// @ts-expect-error a misspelt id
+answer?.id === 'key-move';
+// @ts-expect-error a misspelt reason
+answer?.reason === 'nullkeys';
+// @ts-expect-error a colour is no tone
+answer?.tone === 'blue';
 // @ts-expect-error there is no picture before the first one
 element.report.alignment;
 // @ts-expect-error it is read, not set
@@ -45,4 +53,4 @@ document.addEventListener('cp-pin', ({ detail: { pick, key, text } }) => [pick?.
 element.addEventListener('cp-ready', () => made.remove());
 element.addEventListener('cp-error', ({ detail }) => detail.error instanceof Error);
 
-export { made, restored, shared, together, words };
+export { made, moves, restored, shared, together, words };

@@ -5,9 +5,9 @@ use std::process::ExitCode;
 
 use copartition::report::{MAX_ROWS, Options, Report, compute};
 use copartition::say::Words;
-use copartition::scenario::{Join, Scenario};
+use copartition::scenario::{Join, Panel, Scenario, Setting};
 
-use super::check::{self, Checked, Checks, Objection};
+use super::check::{self, Checked, Checks, Outcome};
 use super::partition_keys::PartitionKeys;
 use crate::args::Expected;
 use crate::input::files::Files;
@@ -32,9 +32,36 @@ pub fn respond(
         return Err(request.words.text("cli.expectOneTopic").into());
     }
     let checks = Checks { expect: args.expect, max_skew: args.max_skew };
+    request.is_checked = checks.any();
     let files = Files::read(&mut request, &args.given.reading)?;
     complete(&mut request, &files)?;
     Answer::new(request, files, &args.given.reading, &args.output, checks)?.print(&args.output)
+}
+
+/// Makes the answer the one that a check is about, unless the user or a link selects another.
+fn select_question(request: &mut Request, files: &Files, checks: Checks) {
+    let (has_link, is_aligned) = (request.builder.has_link(), checks.expect == Some(Expected::Aligned));
+    if is_aligned && (!has_link || !request.builder.settings().observed.is_empty()) {
+        request.set_default("join", Join::Keyed.id());
+    }
+    if is_aligned && files.has_cluster_output {
+        request.set_default("panel", Panel::Mapping.id());
+    } else if checks.expect.is_none()
+        && checks.max_skew.is_some()
+        && !has_link
+        && request.builder.settings().view.panel != Panel::Redis
+    {
+        request.set_default("panel", Panel::Load.id());
+    }
+    // Cluster output alone says little about a join. Together with the settings, it decides it.
+    let asks_about_join = is_aligned || request.is_question || files.configured_topics > 1;
+    if asks_about_join
+        && files.has_cluster_output
+        && !files.has_keys()
+        && request.builder.settings().view.panel == Panel::Mapping
+    {
+        request.set_default("observed.view", "computed");
+    }
 }
 
 pub struct Answer {
@@ -53,53 +80,64 @@ impl Answer {
     /// Evaluates a request whose input is read. Warnings and notes go to stderr.
     pub fn new(
         mut request: Request,
-        files: Files,
+        mut files: Files,
         reading: &args::Reading,
         output: &args::Output,
         checks: Checks,
     ) -> Result<Self> {
         if output.rows.is_some() && (output.json || output.is_csv()) {
-            request.warn_unused("--rows", if output.json { "--json" } else { output.formulas().flag() });
+            let other = if output.json { "--json" } else { output.formulas().flag() };
+            let text = request.words.with("cli.unused.with", &[("field", "--rows"), ("other", other)], 1);
+            // It is not about the input, so it must not block a check.
+            if checks.any() { terminal::note(&text) } else { request.warnings.push(text) }
         }
-        // `--expect aligned` declares that the topics are joined by key, unless the user or a link says otherwise.
-        let is_join_open = || !request.builder.has_link() || !request.builder.settings().observed.is_empty();
-        if checks.expect == Some(Expected::Aligned) && is_join_open() {
-            request.set_default("join", Join::Keyed.id());
-        }
+        select_question(&mut request, &files, checks);
         let listed = if output.json { usize::MAX } else { MAX_ROWS };
         let (scenario, report) = files.report(&request, listed)?;
+        if checks.any() {
+            let is_aligned = checks.expect == Some(Expected::Aligned);
+            let used: &[_] = if is_aligned { &[Setting::Consumers, Setting::Assignor] } else { &[] };
+            let ignored = hints::ignored_settings(&request, &scenario, &report, used);
+            request.warnings.extend(ignored.iter().map(|hint| hint.replace('`', "")));
+        }
         files.warn(&request, &scenario, &report, reading)?;
-        hints::print_notes(&request, &scenario, &report);
+        hints::note_choices(&report, &request.words);
         Ok(Self { request, scenario, report, partition: None, files, checks, listed })
     }
 
-    fn objections(&self) -> Vec<Objection> {
+    fn outcomes(&self) -> Vec<Outcome> {
         let Self { request, files, scenario, report, .. } = self;
-        Checked { request, files, scenario, report }.objections(self.checks)
+        Checked { request, warnings: &files.warnings, scenario, report }.outcomes(self.checks)
     }
 
-    /// Reports a check that fails although the answer lacks a value, and returns the exit status.
-    pub fn failure(&self) -> Option<ExitCode> {
-        let objections = self.objections();
-        objections.iter().any(Objection::is_failure).then(|| check::conclude(&objections))
+    /// Ends without an answer, with the message that asks for a value. A check may fail all the same.
+    pub fn refuse(&self, question: String) -> Result<ExitCode> {
+        let outcomes = self.outcomes();
+        let has_failed = outcomes.iter().any(|outcome| matches!(outcome, Outcome::Failed(_)));
+        if has_failed { Ok(check::conclude(&outcomes)) } else { Err(question.into()) }
     }
 
     /// Prints the answer. The exit status is the result of the checks.
     pub fn print(&mut self, output: &args::Output) -> Result<ExitCode> {
-        let objections = self.objections();
+        if let Some(question) = self.files.missing(&self.request.words) {
+            return self.refuse(question);
+        }
         if !self.request.builder.has_link() && !self.request.sets("pair") && self.report.missing.is_empty() {
             self.compare_outlier();
         }
+        let outcomes = self.outcomes();
         let written = ignore_broken_pipe(match self.partition.take() {
             Some(keys) => keys.write(output, &self.request.words),
             None => self.write(output),
         });
         match written {
             // A failure is certain, even if the output waits for a value.
-            Err(error) if !objections.is_empty() => terminal::error(&error.to_string()),
+            Err(error) if outcomes.iter().any(|outcome| !matches!(outcome, Outcome::Passed(_))) => {
+                terminal::error(&error.to_string());
+            }
             written => written?,
         }
-        Ok(check::conclude(&objections))
+        Ok(check::conclude(&outcomes))
     }
 
     /// Makes a topic that differs one of the compared pair, so that the output includes its fix.

@@ -1,19 +1,20 @@
-//! `--expect` and `--max-skew`, which decide the exit status. A check passes only on given or observed values, and on input that was
-//! read whole.
+//! `--expect` and `--max-skew`, which decide the exit status. A check passes only on proof: on given or observed values, without a
+//! concern about its subjects, and without a warning about the input.
 
 use std::process::ExitCode;
 use std::rc::Rc;
 
 use copartition::report::checks::Skew;
-use copartition::report::{Options, Report, compute, kind::CheckKind};
-use copartition::say::{Sentence, Text, Voice, Words};
-use copartition::scenario::{Panel, Scenario, Setting, TopicId};
+use copartition::report::concern::{Concern, Effect};
+use copartition::report::kind::{CheckKind, VerdictKind};
+use copartition::report::{AnswerId, Options, Reason, Report, Tone, compute};
+use copartition::say::{Text, Voice, Words};
+use copartition::scenario::{Join, Panel, Scenario, Setting, TopicId};
 
 use crate::INVALID;
 use crate::args::Expected;
-use crate::input::files::Files;
 use crate::input::request::Request;
-use crate::output::panel::{self, Subject};
+use crate::input::warnings::{Kind, Warnings};
 use crate::output::{hints, terminal};
 
 #[derive(Clone, Copy, Default)]
@@ -22,160 +23,171 @@ pub struct Checks {
     pub max_skew: Option<f64>,
 }
 
-/// Why a check does not pass.
-pub enum Objection {
+impl Checks {
+    pub const fn any(self) -> bool {
+        self.expect.is_some() || self.max_skew.is_some()
+    }
+}
+
+/// The result of a check. An undecided one says what would decide it, and a pass what was checked, unless the answer does.
+pub enum Outcome {
+    Passed(Option<String>),
     Failed(String),
-    /// The message says what would decide it.
     Undecided(String),
 }
 
-use Objection::{Failed, Undecided};
+use Outcome::{Failed, Passed, Undecided};
 
-impl Objection {
-    pub const fn is_failure(&self) -> bool {
-        matches!(self, Failed(_))
+/// Prints the outcomes, and returns the exit status. A failure outranks an undecided check.
+pub fn conclude(outcomes: &[Outcome]) -> ExitCode {
+    let mut status = 0;
+    for outcome in outcomes {
+        match outcome {
+            Passed(note) => note.iter().for_each(|note| terminal::note(note)),
+            Failed(message) | Undecided(message) => {
+                terminal::error(message);
+                status = if status == 1 || matches!(outcome, Failed(_)) { 1 } else { INVALID };
+            }
+        }
     }
-}
-
-/// Prints the objections, and returns the exit status. A failure outranks an undecided check.
-pub fn conclude(objections: &[Objection]) -> ExitCode {
-    for Failed(message) | Undecided(message) in objections {
-        terminal::error(message);
-    }
-    ExitCode::from(match objections {
-        [] => 0,
-        _ if objections.iter().any(Objection::is_failure) => 1,
-        _ => INVALID,
-    })
+    ExitCode::from(status)
 }
 
 /// The evaluation that is printed, which is also the one that is checked.
 pub struct Checked<'a> {
     pub request: &'a Request,
-    pub files: &'a Files,
+    pub warnings: &'a Warnings,
     pub scenario: &'a Scenario,
     pub report: &'a Report,
 }
 
 impl Checked<'_> {
-    pub fn objections(&self, Checks { expect, max_skew }: Checks) -> Vec<Objection> {
-        if expect.is_none() && max_skew.is_none() {
-            return Vec::new();
+    pub fn outcomes(&self, checks: Checks) -> Vec<Outcome> {
+        if checks.any() && !self.scenario.is_own && !self.request.builder.has_link() {
+            return vec![self.undecided("cli.check.example", &[])];
         }
-        if !self.scenario.is_own && !self.request.builder.has_link() {
-            return vec![self.undecided("cli.check.example")];
+        let expected = checks.expect.map(|expected| if expected == Expected::Ok { self.ok() } else { self.aligned() });
+        let mut all: Vec<_> = checks.max_skew.map(|limit| self.skew(limit)).into_iter().chain(expected).collect();
+        let has_failed = all.iter().any(|outcome| matches!(outcome, Failed(_)));
+        if checks.any() && !has_failed && !self.warnings.open.is_empty() {
+            let mut flags: Vec<_> = self.warnings.open.iter().map(|warning| &*warning.flag).collect();
+            flags.sort_unstable();
+            flags.dedup();
+            all.retain(|outcome| matches!(outcome, Undecided(_)));
+            all.push(self.undecided("cli.check.warnings", &[("flags", &flags.join(" "))]));
         }
-        let of_expect = match expect {
-            Some(Expected::Aligned) => self.aligned(),
-            Some(Expected::Ok) => self.ok(),
-            None => None,
-        };
-        let all: Vec<_> = max_skew.and_then(|limit| self.skew(limit)).into_iter().chain(of_expect).collect();
-        if all.is_empty() {
-            Vec::from_iter(self.incomplete_input(max_skew.is_some() || expect != Some(Expected::Ok)))
-        } else {
-            all
-        }
+        all
     }
 
-    fn undecided(&self, id: &str) -> Objection {
-        Undecided(self.request.words.text(id))
+    fn voice(&self) -> Voice<'_> {
+        Voice::new(self.report, &self.request.words)
     }
 
-    fn asks_for(&self, settings: &[Setting]) -> Option<Objection> {
+    fn undecided(&self, id: &str, values: &[(&str, &str)]) -> Outcome {
+        Undecided(self.request.words.with(id, values, 1))
+    }
+
+    fn asks_for(&self, settings: &[Setting]) -> Option<Outcome> {
         hints::needs(self.request, self.report, settings).map(Undecided)
     }
 
-    /// A failure that rests on the keys, which is no failure while they are damaged or their column is a guess.
-    fn failed_on_keys(&self, message: String) -> Objection {
-        self.doubtful_keys().unwrap_or(Failed(message))
-    }
-
-    fn doubtful_keys(&self) -> Option<Objection> {
-        if self.scenario.has_damaged_keys() {
-            return Some(self.undecided("cli.check.damaged"));
+    /// A failure that rests on the keys is none while they are damaged, or their column is a guess.
+    fn failed(&self, message: String, rests_on_keys: bool) -> Outcome {
+        if rests_on_keys && self.scenario.has_damaged_keys() {
+            self.undecided("cli.check.damaged-keys", &[])
+        } else if rests_on_keys && self.warnings.open.iter().any(|warning| warning.kind.effect().doubts_problem()) {
+            self.undecided("cli.check.guessed", &[("headline", &message)])
+        } else {
+            Failed(message)
         }
-        let columns = Some(self.files.gaps.other_key_columns.join(", ")).filter(|columns| !columns.is_empty())?;
-        Some(Undecided(self.request.words.with("cli.check.guessedKey", &[("columns", &columns)], 1)))
     }
 
-    /// The tone of an answer has already counted the unread part of cluster output, so `--expect ok` needs no `whole_output`.
-    fn incomplete_input(&self, whole_output: bool) -> Option<Objection> {
-        let is_cut = self.files.gaps.is_cut
-            || whole_output && self.report.observed.as_ref().is_some_and(|found| found.is_incomplete());
-        self.doubtful_keys()
-            .or_else(|| self.files.gaps.has_rejected_rows.then(|| self.undecided("cli.check.rejectedRows")))
-            .or_else(|| is_cut.then(|| self.undecided("cli.check.cut")))
+    /// The first concern that leaves a check open, with its remedy if the CLI has one.
+    fn left_open(&self, concerns: &[Concern]) -> Option<Outcome> {
+        let concern = *concerns.iter().find(|concern| concern.effect != Effect::Minor)?;
+        let own = format!("cli.check.{}", concern.reason);
+        let id = if self.request.words.has(&own) { &own } else { "cli.check.undecided" };
+        Some(self.undecided(id, &[("headline", &self.voice().concern(concern).plain())]))
     }
 
-    fn ok(&self) -> Option<Objection> {
+    fn ok(&self) -> Outcome {
         let Self { request, scenario, report, .. } = self;
-        let with_headline = |id| {
-            let lead = Voice::new(report, &request.words).sentence().lead.plain();
-            request.words.with(id, &[("headline", &lead)], 1)
-        };
-        let (rate, capacity) = (scenario.plan.rate, scenario.plan.capacity);
+        let headline = [("headline", &*self.voice().sentence().lead.plain())];
         let is_about_capacity = matches!(report.panel(), Panel::Consumers | Panel::Plan | Panel::Lag);
-        self.asks_for(&report.deciding_values()).or_else(|| match report.answer.tone.id() {
-            "off" => Some(Failed(with_headline("cli.check.notOk"))),
-            "on" if is_about_capacity && rate.is_some() != capacity.is_some() => {
-                Some(self.undecided("cli.check.rates"))
-            }
-            "on" => None,
-            "none" => Some(self.undecided("cli.check.noVerdict")),
-            _ => Some(Undecided(with_headline("cli.check.undecided"))),
+        let lacks_rate = is_about_capacity && scenario.plan.rate.is_some() != scenario.plan.capacity.is_some();
+        self.asks_for(&report.deciding_values()).unwrap_or_else(|| match report.answer.tone {
+            Tone::Problem => self.failed(request.words.with("cli.check.notOk", &headline, 1), report.rests_on_keys()),
+            Tone::Good if lacks_rate => self.undecided("cli.check.rates", &[]),
+            Tone::Good => Passed(None),
+            Tone::None => self.undecided("cli.check.noVerdict", &[]),
+            Tone::Risk | Tone::Undecided => self.undecided("cli.check.undecided", &headline),
         })
     }
 
-    fn aligned(&self) -> Option<Objection> {
-        let Self { request, report, .. } = self;
-        let (words, observed) = (&request.words, report.observed.as_deref());
+    fn aligned(&self) -> Outcome {
+        let (report, words) = (self.report, &self.request.words);
         if report.is_single() {
-            return Some(self.undecided(if observed.is_some() { "cli.observed.expect" } else { "cli.expectOneTopic" }));
+            let id = if report.observed.is_some() { "cli.observed.expect" } else { "cli.expectOneTopic" };
+            return self.undecided(id, &[]);
+        } else if report.settings.join == Join::None {
+            return self.undecided("cli.check.notJoined", &[]);
         }
         let check = report.join_check();
         let not_aligned = |rules: &str| words.with("cli.notAsExpected", &[("rules", rules)], 1);
         if !check.failed.is_empty() {
-            return Some(Failed(not_aligned(&name_failures(report, &check.failed, words))));
+            return self.failed(not_aligned(&name_failures(report, &check.failed, words)), check.is_observed);
         }
-        if report.loses_null_keys() {
-            return Some(self.failed_on_keys(not_aligned(&words.text("cli.check.nullKeys"))));
+        if let Some(problem) = check.concerns.iter().find(|concern| concern.effect.is_problem()) {
+            let topic = problem.topic.and_then(|topic| self.scenario.topic(topic)).map_or("", |topic| &topic.name);
+            return match problem.reason {
+                Reason::NullKeys => {
+                    self.failed(not_aligned(&words.with("cli.check.nullKeys", &[("topic", topic)], 1)), true)
+                }
+                _ => Failed(self.voice().concern(*problem).plain()),
+            };
         }
-        let has_unknown_client = observed.is_some_and(|found| found.has_unknown_library() || found.has_unread_config());
-        if has_unknown_client && !request.sets("a.client") && report.evidence.join.is_none() {
-            return Some(self.undecided("cli.observed.expectClient"));
+        if let Some(question) = self.asks_for(&check.assumed) {
+            question
+        } else if report.verdict.id == VerdictKind::Undecided {
+            let sentence = self.voice().sentence_of(Panel::Producer);
+            Undecided(Text::join([sentence.lead, sentence.rest]).plain())
+        } else if report.settings.topics > 2 && report.settings.join != Join::Keyed {
+            self.undecided("cli.check.twoTopics", &[])
+        } else if check.has_unknown_partitioner && !self.warnings.covers(Kind::Partitioner) {
+            self.undecided("cli.check.partitioner", &[])
+        } else {
+            let is_printed =
+                matches!(report.answer.id, AnswerId::Aligned | AnswerId::NotNeeded | AnswerId::WrittenAlike);
+            self.left_open(&check.concerns)
+                .unwrap_or_else(|| Passed((!is_printed).then(|| words.text("cli.check.aligned"))))
         }
-        self.asks_for(&check.assumed)
-            .or_else(|| check.is_unknown.then(|| Undecided(why_unknown(report, words))))
-            .or_else(|| check.is_salted.then(|| self.undecided("cli.check.salted")))
     }
 
-    fn skew(&self, limit: f64) -> Option<Objection> {
+    fn skew(&self, limit: f64) -> Outcome {
         let Self { request, scenario, report, .. } = self;
-        let words = &request.words;
-        let (id, mut all) = if panel::subject(report.panel()) == Subject::Redis {
-            ("cli.maxSkew.masters", Vec::from_iter(report.master_skew().map(|skew| (String::new(), skew))))
-        } else {
-            ("cli.maxSkew", skews(scenario, report))
+        let (words, is_redis) = (&request.words, report.panel() == Panel::Redis);
+        let all = if is_redis { vec![(String::new(), report.master_skew())] } else { skews(scenario, report) };
+        let known = || all.iter().filter_map(|(topic, skew)| Some((topic, skew.as_ref()?)));
+        let Some((topic, worst)) = known().rev().max_by(|one, other| one.1.at_least.total_cmp(&other.1.at_least))
+        else {
+            return self.undecided("cli.maxSkew.unknown", &[]);
         };
-        if all.is_empty() {
-            return Some(self.undecided("cli.maxSkew.unknown"));
-        }
-        all.sort_by(|one, other| other.1.at_least.total_cmp(&one.1.at_least));
-        let (topic, worst) = &all[0];
         let topic = if topic.is_empty() { &words.text("observed.unnamed.topic") } else { topic };
+        let id = if is_redis { "cli.maxSkew.masters" } else { "cli.maxSkew" };
         let id = if worst.at_least < worst.ratio { "cli.maxSkew.atLeast" } else { id };
         if let Some(failure) = skew_failure(id, topic, worst.at_least, limit, words) {
-            let is_chance = id != "cli.maxSkew.masters" && is_small_sample(scenario);
-            let chance = is_chance.then(|| words.text("cli.maxSkew.chance"));
-            return Some(self.failed_on_keys([failure].into_iter().chain(chance).collect::<Vec<_>>().join(" ")));
+            let chance = (!is_redis && is_small_sample(scenario, report)).then(|| words.text("cli.maxSkew.chance"));
+            return self.failed([failure].into_iter().chain(chance).collect::<Vec<_>>().join(" "), true);
         }
-        let is_partial = all.iter().any(|(_, skew)| skew.is_partial);
-        let assumed: Vec<_> = all.into_iter().flat_map(|(_, skew)| skew.assumed).collect();
+        let assumed: Vec<_> = known().flat_map(|(_, skew)| skew.assumed.iter().copied()).collect();
+        let unknown = all.iter().find(|(_, skew)| skew.is_none());
+        let is_printed = is_redis || report.panel() == Panel::Load;
+        let values = [("topic", &**topic), ("ratio", &*words.ratio(Some(worst.ratio)))];
         self.asks_for(&assumed)
-            .or_else(|| is_partial.then(|| self.undecided("cli.check.partial")))
-            .or_else(|| (report.keys.skipped_keys > 0).then(|| self.undecided("cli.check.rejectedKeys")))
-            .or_else(|| scenario.has_rejected_rows().then(|| self.undecided("cli.check.rejectedRows")))
+            .or_else(|| unknown.map(|(topic, _)| self.undecided("cli.check.noLoad", &[("topic", topic)])))
+            .or_else(|| known().any(|(_, skew)| skew.is_partial).then(|| self.undecided("cli.check.partial", &[])))
+            .or_else(|| self.left_open(&report.concerns_about_skew()))
+            .unwrap_or_else(|| Passed((!is_printed).then(|| words.with("cli.check.skew", &values, 1))))
     }
 }
 
@@ -193,43 +205,30 @@ fn name_failures(report: &Report, failed: &[CheckKind], words: &Words) -> String
     if outliers.is_empty() { names(&|_| true) } else { outliers.join(", ") }
 }
 
-fn why_unknown(report: &Report, words: &Words) -> String {
-    let Sentence { lead, rest, .. } = Voice::new(report, words).sentence_of(Panel::Producer);
-    Text::join([lead, rest]).plain()
-}
-
-/// The skew of each topic: observed in any selected group, or else computed from keys.
-fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, Skew)> {
-    let mut all = Vec::new();
+/// The skew of each selected topic, also in the groups of the output that are not shown; `None` where it is unknown.
+fn skews(scenario: &Scenario, report: &Report) -> Vec<(String, Option<Skew>)> {
+    let selected = &scenario.observed;
+    let of_topic = |id| report.partition_skew(id).or_else(|| further_skew(scenario, id));
+    let mut all: Vec<_> = scenario.topics().map(|(id, topic)| (topic.name.clone(), of_topic(id))).collect();
     if let Some(observed) = &report.observed {
-        let selected = &scenario.observed;
-        let others =
-            observed.groups.iter().filter(|group| selected.group.is_empty() && **group != observed.group).filter_map(
-                |group| {
-                    let mut other = scenario.clone();
-                    Rc::make_mut(&mut other.observed).group.clone_from(group);
-                    compute(&other, &[], &Options::listing(0)).observed
-                },
-            );
-        let topics = others.flat_map(|other| other.topics).chain(observed.topics.clone());
-        all.extend(
-            topics
-                .filter(|topic| selected.topic.is_empty() || topic.name == selected.topic)
-                .filter_map(|topic| Some((topic.name.clone(), Skew::of_output(&topic)?))),
-        );
+        let other_groups =
+            observed.groups.iter().filter(|group| selected.group.is_empty() && **group != observed.group);
+        let of_others = other_groups.filter_map(|group| {
+            let mut other = scenario.clone();
+            Rc::make_mut(&mut other.observed).group.clone_from(group);
+            compute(&other, &[], &Options::listing(0)).observed
+        });
+        let topics = of_others.flat_map(|other| other.topics).chain(observed.topics.clone());
+        all.extend(topics.filter_map(|topic| Some((topic.name.clone(), Some(Skew::of_output(&topic, 0)?)))));
     }
-    if all.is_empty() && !scenario.rows.is_empty() {
-        for (id, topic) in scenario.topics() {
-            let skew = if TopicId::PAIR.contains(&id) { report.partition_skew(id) } else { further_skew(scenario, id) };
-            all.extend(skew.map(|skew| (topic.name.clone(), skew)));
-        }
-    }
+    all.retain(|(topic, _)| selected.topic.is_empty() || *topic == selected.topic);
     all
 }
 
-/// A report has the load of topics A and B only.
+/// A report computes the load of topics A and B only.
 fn further_skew(scenario: &Scenario, id: TopicId) -> Option<Skew> {
-    let mut alone = scenario.clone();
+    let mut alone = (!TopicId::PAIR.contains(&id) && !scenario.rows.is_empty()).then(|| scenario.clone())?;
+    alone.observed = Rc::default();
     alone.rearrange(&[id]);
     alone.choose(None, &mut Vec::new());
     let skew = compute(&alone, &[], &Options::listing(0)).partition_skew(TopicId::A)?;
@@ -237,10 +236,12 @@ fn further_skew(scenario: &Scenario, id: TopicId) -> Option<Skew> {
 }
 
 /// Whether Load's answer is that the keys are too few to judge.
-fn is_small_sample(scenario: &Scenario) -> bool {
+fn is_small_sample(scenario: &Scenario, report: &Report) -> bool {
     let mut load = scenario.clone();
     load.view.panel = Panel::Load;
-    compute(&load, &[], &Options::listing(0)).answer.id == "small-sample"
+    let answer =
+        if report.panel() == Panel::Load { report.answer } else { compute(&load, &[], &Options::listing(0)).answer };
+    answer.id == AnswerId::SmallSample
 }
 
 /// The message `id` if `skew` exceeds the limit.

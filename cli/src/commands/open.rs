@@ -39,9 +39,10 @@ pub fn run(order: &args::Open) -> Result {
     let mut request = Request::of(&order.given.scenario)?;
     let page = page(order.page.as_deref(), &request.words)?;
     let destination = order.to.as_deref().map(|path| Destination::new(path, &request.words)).transpose()?;
-    let files = Files::read(&mut request, &order.given.reading)?;
+    let mut files = Files::read(&mut request, &order.given.reading)?;
     let (mut scenario, report) = files.report(&request, 0)?;
     files.warn(&request, &scenario, &report, &order.given.reading)?;
+    files.missing(&request.words).map_or(Ok(()), Err)?;
     scenario.view.lang = scenario.view.lang.or(order.given.scenario.lang);
     let page = fill(&page, &scenario, &request.words)?;
     if let Some(destination) = destination {

@@ -13,6 +13,7 @@ use memchr::memchr;
 
 use crate::input::request::Request;
 use crate::input::source::Source;
+use crate::input::warnings::Warnings;
 use crate::input::{stream, unused};
 use crate::output::{refusal, terminal};
 use crate::{Result, args};
@@ -77,7 +78,7 @@ pub fn scenario(request: &Request) -> Result<Scenario> {
         issues.into_iter().filter(|issue| issue.field != "rows" && !issue.field.ends_with(".key")).collect();
     request.refuse(&issues, &[])?;
     refuse(&scenario, request)?;
-    unused::warn(request, &scenario);
+    unused::warn(request, &scenario, &mut Warnings::default());
     Ok(scenario)
 }
 

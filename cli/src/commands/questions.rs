@@ -183,15 +183,16 @@ fn respond(mut request: Request, common: &Common, max_skew: Option<f64>, on: Opt
     if request.sources.is_empty() && Source::redirected().is_some() {
         terminal::note(&request.words.text("cli.stdinIgnored"));
     }
+    let checks = Checks { expect: common.expect, max_skew };
+    request.is_checked = checks.any();
     let files = Files::read(&mut request, &common.reading)?;
     if request.removes_tags && has_hash_tags(&request) {
         // Without a part, `off` only declines the suggested tags.
         request.set_default("redis.part", "tag");
     }
-    let checks = Checks { expect: common.expect, max_skew };
     let mut answer = Answer::new(request, files, &common.reading, &common.output, checks)?;
     if let Some(message) = hints::missing(&answer.request, &answer.report) {
-        return answer.failure().ok_or_else(|| message.into());
+        return answer.refuse(message);
     }
     answer.partition = on.map(|on| PartitionKeys::new(&answer, on)).transpose()?;
     if common.output.is_csv() && Voice::new(&answer.report, &answer.request.words).tables().is_empty() {

@@ -4,7 +4,7 @@
 
 use std::fmt::Display;
 
-use copartition::partitioner::catalog::stock_format;
+use copartition::partitioner::catalog::{client_id, stock_format};
 use copartition::report::Origin;
 use copartition::scenario::{Setting, Shards, TopicId};
 
@@ -114,7 +114,14 @@ impl Request {
             }
         }
         if client.is_some() && !is_client_used {
-            self.warnings.push(self.words.text("cli.unused.client"));
+            let settings = self.builder.settings();
+            let named = client.and_then(|client| client_id(client).ok());
+            let message = self.words.text("cli.unused.client");
+            if settings.topics().all(|(_, topic)| named == Some(topic.client.id())) {
+                terminal::note(&message);
+            } else {
+                self.warnings.push(message);
+            }
         }
         Ok(())
     }

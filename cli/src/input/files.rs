@@ -2,19 +2,21 @@
 
 use std::rc::Rc;
 
-use copartition::builder::{Defaults, Keys};
+use copartition::builder::{Defaults, Keys, Unused};
+use copartition::data;
 use copartition::input::{HEAD_BYTES, Rows};
 use copartition::redis::recording::{Recorder, Recording};
-use copartition::report::{Options, Origin, Report, compute, label};
-use copartition::say::Voice;
-use copartition::scenario::{Panel, Scenario, Table};
+use copartition::report::{AnswerId, Options, Origin, Report, compute, label};
+use copartition::say::{Voice, Words};
+use copartition::scenario::{Panel, Scenario, Setting, Table, TopicId};
 
 use super::classify::{self, Class};
 use super::packed::Inside;
 use super::request::Request;
 use super::source::Source;
+use super::warnings::{Kind, Warnings, contradiction};
 use super::{keys, unused};
-use crate::output::terminal;
+use crate::output::{hints, terminal};
 use crate::{Result, args};
 
 /// What the files were. Their contents are in the request's builder.
@@ -26,8 +28,14 @@ pub struct Files {
     pub has_records: bool,
     /// Those of the consumers in cluster output.
     pub client_ids: String,
-    has_cluster_output: bool,
-    pub gaps: keys::Gaps,
+    /// Whether any is cluster output or client configuration.
+    pub has_cluster_output: bool,
+    /// The number of topics that configurations describe.
+    pub configured_topics: usize,
+    /// The key formats that the configurations of several topics leave unknown. There is no answer without them.
+    unknown_formats: Vec<String>,
+    has_workbook: bool,
+    pub warnings: Warnings,
 }
 
 impl Files {
@@ -40,18 +48,27 @@ impl Files {
 
         let has_no_settings = request.builder.is_empty();
         let (mut files, mut all_keys, mut outputs) = (Self::default(), Vec::new(), Vec::new());
+        files.warnings.accepted.clone_from(&args.accept);
+        let (mut configured_by, mut named_topics) = (Vec::new(), Vec::new());
         let (sources, mut recorder, mut configurations) = (request.sources.clone(), None, Vec::new());
         for source in &sources {
             let mut add = || -> Result {
-                let mut file = Inside::of(source.open(Some(&request.words))?, &request.words)?;
+                let mut file = Inside::of(source.open(Some(&request.words))?, args.sheet.as_deref(), &request.words)?;
+                files.check_sheets(&file, source, &request.words, args);
                 // Unless tags are asked for, a recording is cluster output about hot keys.
                 if request.sets("redis.tags") && Recording::starts(&file.peek(HEAD_BYTES)?) {
                     return record(file, recorder.get_or_insert_default());
                 }
                 match classify::file(&mut file, &outputs, &mut files.client_ids, request, args)? {
                     Class::Fields(fields) => outputs.push(fields),
-                    Class::Configuration(fields) => configurations.push(fields),
-                    Class::Rows(rows) => all_keys.push(files.read_keys(file, rows, source, request, args)?),
+                    Class::Configuration(fields) => {
+                        configurations.push(fields);
+                        configured_by.push(source);
+                    }
+                    Class::Rows(rows) => {
+                        named_topics.push((source, rows.topic.clone()));
+                        all_keys.push(files.read_keys(file, rows, source, request, args)?);
+                    }
                 }
                 Ok(())
             };
@@ -67,15 +84,26 @@ impl Files {
         files.has_records = all_keys.first().is_some_and(|keys| keys.seen.is_some());
 
         let kinds = [(!all_keys.is_empty()).then_some("keys"), files.has_cluster_output.then_some("output")];
+        files.compare_names(&named_topics, request);
+        let argument = if request.is_question { "--set " } else { "" };
         let Request { builder, words, .. } = request;
         for fields in &outputs {
             builder.add_output(fields);
         }
-        let configured_topics = builder
-            .add_configurations(&configurations)
-            .map_err(|format| words.with("cli.needs.value", &[("flags", &format!("{}=ID", format.field()))], 1))?;
         for keys in all_keys {
             builder.add_keys(keys);
+        }
+        let configured = builder.add_configurations(&configurations, args.accept.contains(&Kind::Partitioner));
+        files.configured_topics = configured.topics;
+        let argument = |format: Setting| format!("{argument}{}=ID", format.field());
+        for (position, unused) in &configured.unused {
+            match unused {
+                Unused::Serializer(format) if configured.topics > 1 && !args.accept.contains(&Kind::Serializer) => {
+                    files.unknown_formats.push(argument(*format));
+                }
+                _ => {}
+            }
+            files.warnings.add_of_configuration(unused, configured_by[*position], words, argument);
         }
         if !sources.is_empty() {
             // The files are the data that a link may have been written without.
@@ -84,7 +112,7 @@ impl Files {
             builder.set("imported", imported, Origin::Given);
         }
         builder.infer();
-        let topics = files.count.max(configured_topics);
+        let topics = files.count.max(configured.topics);
         if topics > builder.settings().topic_count() {
             return Err(words.with("cli.tooManyFiles", &[("n", &topics.to_string())], 1).into());
         }
@@ -112,10 +140,10 @@ impl Files {
             request.builder.set("topics", 1, Origin::Assumed).set("panel", Panel::Redis.id(), Origin::Assumed);
         }
         let file = match &rows.extracted {
-            Some(text) => Inside::of(text.as_bytes(), &request.words)?,
+            Some(text) => Inside::of(text.as_bytes(), None, &request.words)?,
             None => file,
         };
-        let mut keys = keys::read(file, source, self.count == 0, request, args, &mut self.gaps)?;
+        let mut keys = keys::read(file, source, self.count == 0, request, args, &mut self.warnings)?;
         if self.count > 0 && keys.seen.is_none() {
             return Err(request.words.text("cli.noPartitions").into());
         }
@@ -124,12 +152,49 @@ impl Files {
         Ok(keys)
     }
 
+    /// Warns about the sheets of a workbook that are not read, unless the user selected one.
+    fn check_sheets(&mut self, file: &Inside, source: &Source, words: &Words, args: &args::Reading) {
+        let Some(sheet) = &file.sheet else { return };
+        self.has_workbook = true;
+        if args.sheet.is_none() && !file.other_sheets.is_empty() {
+            let text =
+                words.with("warning.other-sheets", &[("subject", sheet), ("other", &file.other_sheets.join(", "))], 1);
+            let text = [text, words.text("cli.selectSheet")].join(" ");
+            self.warnings.add(
+                Kind::OtherSheets,
+                &source.about(text),
+                Some(data::flag::flag(&("sheet", sheet.clone()))),
+            );
+        }
+    }
+
+    /// Warns if a file's records name another topic than the argument in its position.
+    fn compare_names(&mut self, files: &[(&Source, Option<String>)], request: &Request) {
+        for (id, (source, shown)) in (0..).map_while(TopicId::new).zip(files) {
+            let field = format!("{id}.name");
+            let used = request.typed(&field).and(request.builder.value(&field));
+            if let Some((used, shown)) = used.zip(shown.as_deref()).filter(|(used, shown)| used != shown) {
+                let text = request.words.with("cli.contradicts.name", &[("used", used), ("shown", shown)], 1);
+                self.warnings.add(Kind::Contradiction, &source.about(text), None);
+            }
+        }
+    }
+
+    pub const fn has_keys(&self) -> bool {
+        self.count > 0
+    }
+
+    /// The error that asks for the key formats without which there is no answer.
+    pub fn missing(&self, words: &Words) -> Option<String> {
+        (!self.unknown_formats.is_empty()).then(|| hints::asks_for(words, &self.unknown_formats.join(" "), false))
+    }
+
     /// Evaluates the request, with `listed` rows per list. Unless a panel is set, it is that of the most serious problem.
     pub fn report(&self, request: &Request, listed: usize) -> Result<(Scenario, Report)> {
         let (mut scenario, issues) = request.builder.finish(Defaults::Assumed);
         request.refuse(&issues, scenario.data.columns())?;
         let mut report = compute(&scenario, &issues, &Options::listing(listed));
-        if report.answer.id == "missing-data" {
+        if report.answer.id == AnswerId::MissingData {
             return Err(request.words.text("cli.noData").into());
         }
         if request.sets("panel") {
@@ -158,35 +223,39 @@ impl Files {
     }
 
     /// Prints the warnings about the arguments and the input to stderr. With `--strict`, any warning is an error.
-    pub fn warn(&self, request: &Request, scenario: &Scenario, report: &Report, args: &args::Reading) -> Result {
-        let words = &request.words;
-        let mut has_warnings = unused::warn(request, scenario) || self.gaps.has_warnings;
-        for warning in unused::for_input(request, scenario, args, self.count) {
-            terminal::warning(&warning);
-            has_warnings = true;
+    pub fn warn(&mut self, request: &Request, scenario: &Scenario, report: &Report, args: &args::Reading) -> Result {
+        let (words, warnings) = (&request.words, &mut self.warnings);
+        unused::warn(request, scenario, warnings);
+        let unused = [
+            (args.sheet.is_some() && !self.has_workbook, "cli.unused.sheet"),
+            (request.is_checked && self.has_cluster_output && scenario.has_unrelated_output(), "cli.unused.output"),
+        ];
+        let unused = unused.into_iter().filter(|(holds, _)| *holds).map(|(_, id)| words.text(id));
+        let families = report.redis.tagging.iter().flat_map(|tagging| tagging.unmatched_families());
+        let families =
+            families.map(|family| words.with("families.unmatched", &[("family", &label(family.as_bytes()))], 1));
+        for text in unused::for_input(request, scenario, args, self.count).into_iter().chain(unused).chain(families) {
+            warnings.add(Kind::UnusedArgument, &text, None);
         }
         for issue in report.issues.iter().filter(|issue| issue.field.ends_with(".format")) {
             let values = [("given", &*issue.given), ("n", &words.count(issue.count))];
             let message = words.with(&format!("issue.{}", issue.code), &values, issue.count);
-            terminal::warning(&format!("{}: {message}", issue.field));
-            has_warnings = true;
+            warnings.add(Kind::RejectedKeys, &format!("{}: {message}", issue.field), None);
         }
-        for family in report.redis.tagging.iter().flat_map(|tagging| tagging.unmatched_families()) {
-            terminal::warning(&words.with("families.unmatched", &[("family", &label(family.as_bytes()))], 1));
-            has_warnings = true;
+        // A link is there to be varied.
+        for found in report.contradictions(scenario).iter().filter(|_| !request.sources.is_empty()) {
+            warnings.add(Kind::Contradiction, &contradiction(found, words), None);
         }
         if report.redis.command.more > 0 {
-            terminal::warning(&words.text("redis.moreLines"));
-            has_warnings = true;
+            warnings.add(Kind::PartialInput, &words.text("redis.moreLines"), None);
         }
         if report.observed.as_ref().is_some_and(|observed| observed.is_incomplete()) {
-            terminal::warning(&Voice::new(report, words).unread_output().plain());
-            has_warnings = true;
+            warnings.add(Kind::PartialInput, &Voice::new(report, words).unread_output().plain(), None);
         }
         if self.count > 0 && report.keys.distinct == 0 && report.keys.skipped_keys > 0 {
             return Err(words.text("cli.allKeysRejected").into());
         }
-        if args.strict && has_warnings {
+        if args.strict && !warnings.open.is_empty() {
             return Err(words.text("cli.strict").into());
         }
         Ok(())

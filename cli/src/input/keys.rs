@@ -4,42 +4,30 @@ use std::hash::{BuildHasher, Hasher, RandomState};
 use std::rc::Rc;
 
 use copartition::builder::{Defaults, Keys};
-use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape};
+use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape, WarningKind};
 use copartition::report::{Origin, label};
-use copartition::say::{SaidReading, Words, warning_line};
+use copartition::say::{SaidReading, Words};
 use copartition::scenario::{Panel, Seen, Table};
 
 use super::nearest::{nearest, plain, with_names};
 use super::packed::Inside;
 use super::request::Request;
 use super::source::Source;
+use super::warnings::{Kind, Warnings};
 use crate::output::terminal;
 use crate::{Result, args};
 
 /// So much is read at once.
 const PIECE: usize = 1 << 18;
 
-/// What the reader guessed or could not read.
-#[derive(Default)]
-pub struct Gaps {
-    pub has_warnings: bool,
-    pub has_rejected_rows: bool,
-    /// Whether the tool that printed a table omitted rows.
-    pub is_cut: bool,
-    /// The columns that could be the key instead of the guessed one.
-    pub other_key_columns: Vec<String>,
-}
-
 /// Reads a file to its end, and describes on stderr how it was read. Fields such as `a.key` name columns of the first file.
-///
-/// Adds what is uncertain about it to `gaps`.
 pub fn read(
     mut file: Inside,
     source: &Source,
     is_first: bool,
     request: &Request,
     args: &args::Reading,
-    gaps: &mut Gaps,
+    warnings: &mut Warnings,
 ) -> Result<Keys> {
     let words = &request.words;
     let mut piece = Vec::new();
@@ -78,9 +66,9 @@ pub fn read(
     for one in &table.notes {
         terminal::info(&source.about(note(one, words)));
     }
-    let warnings = data::warnings(&shape, &table);
-    for warning in &warnings {
-        terminal::warning(&source.about(warning_line(warning, words)));
+    let found = data::warnings(&shape, &table);
+    for warning in &found {
+        warnings.add_of_reader(warning, source, words);
     }
     if table.rows_read == 0 && table.rows_unread > 0 {
         return Err(words.text("cli.allRowsRejected").into());
@@ -90,18 +78,25 @@ pub fn read(
         terminal::note(&source.about(words.text("cli.guessedWeight")));
     }
     let names = names(&shape);
-    gaps.has_warnings |= !warnings.is_empty();
-    gaps.has_rejected_rows |= table.rows_unread > 0;
-    gaps.is_cut |= table.notes.iter().any(|note| note.code == Code::TableCut);
-    gaps.other_key_columns.extend(shape.alternatives().iter().map(|column| label(names[*column as usize].as_bytes())));
-    let is_read = |column: &&u32| choice.columns.contains(column) || compared.contains(column);
-    let left = shape.alternatives().iter().filter(|column| !is_read(column));
-    let left: Vec<_> = left.map(|column| label(names[*column as usize].as_bytes())).collect();
-    if !left.is_empty() {
-        terminal::note(&source.about(words.with("cli.notCompared", &[("columns", &left.join(", "))], 1)));
+    let name_of = |column: &u32| label(names[*column as usize].as_bytes());
+    // Load shows the other columns, but a check is about one.
+    let is_shown =
+        |column: &&u32| !request.is_checked && (choice.columns.contains(column) || compared.contains(column));
+    let left: Vec<_> = shape.alternatives().iter().filter(|column| !is_shown(column)).map(name_of).collect();
+    let say = |id| source.about(words.with(id, &[("columns", &left.join(", "))], 1));
+    if !left.is_empty() && !request.is_checked {
+        terminal::note(&say("cli.notCompared"));
+    } else if !left.is_empty() && found.iter().all(|warning| warning.kind != WarningKind::KeyColumn) {
+        let flag = choice.columns.first().map(|column| data::flag::flag(&("key", name_of(column))));
+        warnings.add(Kind::Reader(WarningKind::KeyColumn), &say("cli.guessedKey"), flag);
     }
     table.names = choice.columns.iter().filter_map(|place| names.get(*place as usize).cloned()).collect();
-    let rows = Table::from;
+    let rows = |mut table: data::Table| {
+        if warnings.accepted.contains(&Kind::Reader(WarningKind::Rejected)) {
+            table.accept_rejected_rows();
+        }
+        Table::from(table)
+    };
     let format = table.key_format();
     let finish = |(other, column): (Gatherer, &u32)| {
         let mut table = other.finish();

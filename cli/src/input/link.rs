@@ -2,7 +2,7 @@
 
 use copartition::key::encoded::base64;
 use copartition::say::Words;
-use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
 
 use crate::Result;
 
@@ -28,24 +28,38 @@ fn is_version(text: &str) -> bool {
 pub fn link_fields(link: &str, words: &Words) -> Result<String> {
     match link.split_once(':').unwrap_or_default() {
         ("v1", fields) => Ok(fields.to_owned()),
-        ("v1z", packed) => unpacked(packed).ok_or_else(|| words.text("cli.damaged").into()),
+        ("v1z", packed) => {
+            unpacked(packed).map_err(|id| words.with(id, &[("n", &words.count(MAX_LENGTH as u32))], 1).into())
+        }
         (version, _) => Err(words.with("cli.version", &[("given", version)], 1).into()),
     }
 }
 
-/// The fields of a compressed link, and the readable ones after it; `None` if it is damaged.
-fn unpacked(packed: &str) -> Option<String> {
+/// The fields of a compressed link, and the readable ones after it. The error is a message id.
+fn unpacked(packed: &str) -> std::result::Result<String, &'static str> {
+    const DAMAGED: &str = "cli.damaged";
     let (letters, more) = packed.find('&').map_or((packed, ""), |at| packed.split_at(at));
     let letters: Vec<u8> = letters.bytes().filter(|byte| !byte.is_ascii_whitespace()).collect();
-    let text = decompress_to_vec_zlib_with_limit(&base64(&letters).ok()?, MAX_LENGTH).ok()?;
-    Some(String::from_utf8(text).ok()?.strip_prefix("v1:")?.to_owned() + more)
+    let text = decompress_to_vec_zlib_with_limit(&base64(&letters).or(Err(DAMAGED))?, MAX_LENGTH)
+        .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { "cli.linkTooLong" } else { DAMAGED })?;
+    Ok(String::from_utf8(text).or(Err(DAMAGED))?.strip_prefix("v1:").ok_or(DAMAGED)?.to_owned() + more)
 }
 
 #[cfg(test)]
 mod tests {
+    use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+    use miniz_oxide::deflate::compress_to_vec_zlib;
+
     use super::{link_fields, link_in};
     use copartition::say::Words;
     use copartition::scenario::Lang;
+
+    #[test]
+    fn a_link_beyond_the_limit_is_not_called_damaged() {
+        let packed = compress_to_vec_zlib(format!("v1:rows={}", "k".repeat(1_000_000)).as_bytes(), 1);
+        let error = link_fields(&format!("v1z:{}", URL_SAFE_NO_PAD.encode(packed)), &Words::of(Lang::En)).unwrap_err();
+        assert!(error.to_string().contains("more than 1,000,000 characters"), "{error}");
+    }
 
     #[test]
     fn a_link_is_found_in_every_form() {

@@ -1,4 +1,4 @@
-//! Files that come packed: the text of a `.gz`, and the first sheet of a workbook as CSV.
+//! Files that come packed: the text of a `.gz`, and a sheet of a workbook as CSV.
 
 use std::io::{Cursor, Read};
 
@@ -6,6 +6,7 @@ use copartition::say::Words;
 use copartition_workbook::Fault;
 use flate2::read::MultiGzDecoder;
 
+use super::nearest::with_names;
 use crate::Result;
 
 /// What is in a file; any other file is as it is.
@@ -13,12 +14,15 @@ pub struct Inside<'a> {
     input: Box<dyn Read + 'a>,
     /// The name of the workbook's sheet; empty where it has no other.
     pub sheet: Option<String>,
+    /// The workbook's other sheets that have data.
+    pub other_sheets: Vec<String>,
     /// What is to be said where it cannot be unpacked.
     damaged: Option<String>,
 }
 
 impl<'a> Inside<'a> {
-    pub fn of(mut input: impl Read + 'a, words: &Words) -> Result<Self> {
+    /// `sheet` selects one of a workbook.
+    pub fn of(mut input: impl Read + 'a, sheet: Option<&str>, words: &Words) -> Result<Self> {
         let said = |id: &str| words.text(&format!("unread.file-{id}"));
         let mut head = Vec::new();
         input.by_ref().take(4).read_to_end(&mut head)?;
@@ -29,26 +33,32 @@ impl<'a> Inside<'a> {
             return Ok(Self {
                 input: Box::new(MultiGzDecoder::new(input)),
                 sheet: None,
+                other_sheets: Vec::new(),
                 damaged: Some(said("damaged")),
             });
         }
         if is_book {
             let mut file = Vec::new();
             input.read_to_end(&mut file)?;
-            match copartition_workbook::read(&file, None) {
+            match copartition_workbook::read(&file, sheet) {
                 Ok(sheet) => {
                     return Ok(Self {
                         input: Box::new(Cursor::new(sheet.csv)),
                         sheet: Some(sheet.name),
+                        other_sheets: sheet.others,
                         damaged: None,
                     });
                 }
                 // The reader says what to do with it.
                 Err(Fault::Other) => input = Box::new(Cursor::new(file)),
+                Err(Fault::NoSheet(names)) => {
+                    let message = words.with("cli.noSheet", &[("given", sheet.unwrap_or_default())], 1);
+                    return Err(with_names(words, message, &names).into());
+                }
                 Err(fault) => return Err(said(fault.id()).into()),
             }
         }
-        Ok(Self { input, sheet: None, damaged: None })
+        Ok(Self { input, sheet: None, other_sheets: Vec::new(), damaged: None })
     }
 
     /// The next so many bytes, or fewer at its end.

@@ -37,6 +37,8 @@ pub struct Request {
     pub warnings: Vec<String>,
     /// Whether it comes from a command for one question, which never uses the example.
     pub is_question: bool,
+    /// Whether a check decides the exit status.
+    pub is_checked: bool,
     /// Whether the hash tags of the keys are to be removed.
     pub removes_tags: bool,
     /// Columns to read besides those that the topics are keyed by.
@@ -55,6 +57,7 @@ impl Request {
             fields: Vec::new(),
             warnings: Vec::new(),
             is_question: false,
+            is_checked: false,
             removes_tags: false,
             extra_columns: Vec::new(),
         }

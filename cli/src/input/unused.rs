@@ -4,17 +4,16 @@ use copartition::partitioner::catalog::stock_format;
 use copartition::scenario::{Panel, Scenario, Setting, TopicId};
 
 use super::request::Request;
+use super::warnings::{Kind, Warnings};
 use crate::args::Reading;
 use crate::output::terminal;
 
-/// Prints the warnings about the arguments, and returns whether there were any. `scenario` is the request's.
-pub fn warn(request: &Request, scenario: &Scenario) -> bool {
+/// Adds the warnings about the arguments. `scenario` is the request's.
+pub fn warn(request: &Request, scenario: &Scenario, warnings: &mut Warnings) {
     note_stock_formats(request);
-    let warnings = all(request, scenario);
-    for warning in &warnings {
-        terminal::warning(warning);
+    for warning in all(request, scenario) {
+        warnings.add(Kind::UnusedArgument, &warning, None);
     }
-    !warnings.is_empty()
 }
 
 /// The warnings about values that an argument replaced, or that the rest of the scenario makes irrelevant.

@@ -1,6 +1,7 @@
 //! Says what an answer needs, assumes or ignores, as the arguments that change that.
 
-use copartition::report::{Origin, Report};
+use copartition::builder::Builder;
+use copartition::report::{AnswerId, Origin, Report};
 use copartition::say::{Voice, Words};
 use copartition::scenario::{Join, Panel, Scenario, Setting, TopicId};
 
@@ -25,7 +26,8 @@ pub fn for_answer(request: &Request, scenario: &Scenario, report: &Report) -> Ve
     if report.observations().is_some() {
         return Vec::new();
     }
-    let mut hints = ignored_settings(request, scenario, report);
+    // A check gets them as warnings.
+    let mut hints = if request.is_checked { Vec::new() } else { ignored_settings(request, scenario, report, &[]) };
     let keys = report.keys.distinct;
     if !report.missing.is_empty() && keys > 0 {
         hints.push(words.with("cli.own.read", &[("n", &words.count(keys))], keys));
@@ -47,8 +49,8 @@ pub fn for_answer(request: &Request, scenario: &Scenario, report: &Report) -> Ve
     hints
 }
 
-/// For each setting that only another panel uses, the command that asks that panel's question.
-fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> Vec<String> {
+/// For each setting that only another panel uses, the command that asks that panel's question. A check uses those in `used`.
+pub fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report, used: &[Setting]) -> Vec<String> {
     if request.builder.has_link() || report.panel() != Panel::Mapping {
         return Vec::new();
     }
@@ -73,7 +75,7 @@ fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> 
             format!("redis{keys}"),
         ),
     ];
-    let dependencies = report.dependencies();
+    let dependencies = [&report.dependencies(), used].concat();
     let is_ignored = |field: &&&str| {
         request.sets(field) && Setting::set_by(field).is_none_or(|setting| !dependencies.contains(&setting))
     };
@@ -92,7 +94,7 @@ fn ignored_settings(request: &Request, scenario: &Scenario, report: &Report) -> 
 /// The error for a command that cannot answer without a further value.
 pub fn missing(request: &Request, report: &Report) -> Option<String> {
     let words = &request.words;
-    if report.answer.id == "no-keys" {
+    if report.answer.id == AnswerId::NoKeys {
         let has_keys = report.keys.distinct > 0;
         return Some(if has_keys {
             Voice::new(report, words).sentence().plain()
@@ -122,18 +124,9 @@ fn wanted<'a>(request: &Request, report: &Report, settings: impl Iterator<Item =
     list(settings.map(|&setting| arguments.text(setting, arguments.placeholder(setting))).collect())
 }
 
-/// Says on stderr what the output itself does not.
-pub fn print_notes(request: &Request, scenario: &Scenario, report: &Report) {
-    if report.observed.is_some() {
-        note_choices(report, &request.words);
-    } else if !request.sources.is_empty() && !scenario.data.is_empty() {
-        note_contradictions(request, report);
-    }
-}
-
 /// Names the assumptions of JSON or CSV on stderr. CSV has no place for a question, so a deciding value is an error there.
 pub fn name_assumptions(request: &Request, scenario: &Scenario, report: &Report, is_csv: bool) -> crate::Result {
-    let is_question = ["missing-value", "assumed-value"].contains(&report.answer.id);
+    let is_question = matches!(report.answer.id, AnswerId::MissingValue | AnswerId::AssumedValue);
     if let Some(question) = needs(request, report, &report.deciding_values()).filter(|_| is_question) {
         // The number of masters decides the balance, but no key's name or slot.
         if is_csv && report.deciding_values().iter().any(|setting| setting.field() != "masters") {
@@ -152,7 +145,7 @@ pub fn name_assumptions(request: &Request, scenario: &Scenario, report: &Report,
 }
 
 /// Says how to select another group or topic of the cluster output.
-fn note_choices(report: &Report, words: &Words) {
+pub fn note_choices(report: &Report, words: &Words) {
     let Some(observed) = report.observations() else { return };
     let is_about_load = panel::subject(report.panel()) == Subject::Load;
     let topics: Vec<_> = observed.topics.iter().filter(|_| is_about_load).map(|topic| topic.name.clone()).collect();
@@ -161,28 +154,6 @@ fn note_choices(report: &Report, words: &Words) {
             let more = if names.len() > MAX_NAMES { ", …" } else { "" };
             let list = names[..names.len().min(MAX_NAMES)].join(", ") + more;
             terminal::note(&words.with("cli.observed.choose", &[("field", field), ("list", &list)], 1));
-        }
-    }
-}
-
-/// Names the settings that the records' own partitions point to, if the answer uses others.
-fn note_contradictions(request: &Request, report: &Report) {
-    let arguments = Arguments::new(request, report);
-    let Report { settings, evidence, .. } = report;
-    for (id, topic, found) in [(TopicId::A, &settings.a, &evidence.a), (TopicId::B, &settings.b, &evidence.b)] {
-        let writers: Vec<_> = found.iter().flat_map(|found| &found.candidates).filter(|one| one.certain).collect();
-        let [writer] = writers[..] else { continue };
-        // A count that has no room for some records is an earlier one.
-        let has_room = found.as_ref().is_some_and(|found| writer.partitions >= found.coverage.least_count);
-        let partitions = if has_room { writer.partitions } else { topic.partitions };
-        let values = [
-            (Setting::Partitions(id), partitions.to_string(), topic.partitions.to_string()),
-            (Setting::Client(id), writer.client.clone(), topic.client.clone()),
-            (Setting::Format(id), writer.format.id().into(), topic.format.id().into()),
-        ];
-        let differing = values.iter().filter(|(_, observed, set)| observed != set);
-        if let Some(flags) = list(differing.map(|(setting, value, _)| arguments.text(*setting, value)).collect()) {
-            terminal::note(&request.words.with("cli.observed", &[("flags", &flags)], 1));
         }
     }
 }
@@ -198,16 +169,20 @@ fn list(mut arguments: Vec<String>) -> Option<String> {
 struct Arguments<'a> {
     request: &'a Request,
     report: &'a Report,
-    /// The topics' names, in the order of the command line.
-    names: Vec<String>,
+    /// The topics' names, with their positions on the command line.
+    names: Vec<(String, TopicId)>,
 }
 
 impl<'a> Arguments<'a> {
     fn new(request: &'a Request, report: &'a Report) -> Self {
         // The origin decides the default names.
         let origin = if report.settings.is_own { "own" } else { "example" };
-        let scenario = request.builder.clone().set("origin", origin, Origin::Assumed).settings();
-        Self { request, report, names: scenario.topics().map(|(_, topic)| topic.name.clone()).collect() }
+        let names = |mut builder: Builder| {
+            let scenario = builder.set("origin", origin, Origin::Assumed).settings();
+            scenario.topics().map(|(id, topic)| (topic.name.clone(), id)).collect::<Vec<_>>()
+        };
+        // Cluster output reorders the topics that the command line names, and adds others.
+        Self { request, report, names: [request.builder.without_output(), request.builder.clone()].map(names).concat() }
     }
 
     fn position(&self, topic: TopicId) -> Option<TopicId> {
@@ -216,7 +191,7 @@ impl<'a> Arguments<'a> {
             TopicId::B => &self.report.settings.b.name,
             _ => &self.report.topics.iter().find(|row| row.id == topic)?.name,
         };
-        TopicId::new(self.names.iter().position(|other| other == name)?)
+        self.names.iter().find(|(other, _)| other == name).map(|(_, id)| *id)
     }
 
     fn field(&self, setting: Setting) -> String {

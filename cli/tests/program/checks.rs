@@ -104,6 +104,19 @@ fn the_exit_status_is_that_of_what_was_given() {
         (&format!("{join} --set members=5 --set assignor=roundrobin"), None, 1, "Not aligned"),
         (&format!("{join} --set members=4 --set assignor=roundrobin"), None, 0, ""),
         (&format!("{join} --set assignor=share"), None, 1, "Not aligned"),
+        (&format!("{join} --set t3=12 --set t3.client=java --set t3.null=2"), None, 1, "null keys in topic-3"),
+        (&format!("{join} --set t3=12 --set t3.client=java --set join=global"), None, 2, "only two topics"),
+        (&format!("{join} --client java"), None, 0, "note: --client has no effect"),
+        (&format!("{join} --client sarama"), None, 2, "--accept unused-argument"),
+        (&format!("{join} --set rate=9000"), None, 2, "--accept unused-argument"),
+        (&format!("{join} --json --rows 3"), None, 0, "note: --rows"),
+        ("join 12:java 12:sarama 12 --expect aligned", None, 1, "partitioner"),
+        ("join 12:java 12:custom --expect aligned", None, 2, "--accept partitioner"),
+        ("join 12:java 12:custom --expect aligned --accept partitioner", None, 0, ""),
+        ("join 12:java 12:custom 12:sarama --expect aligned --accept partitioner", None, 1, "partitioner"),
+        ("consumers 12:java 12:java -n 3 --expect aligned", None, 0, "note: --expect aligned passes"),
+        ("consumers 12:java 12:sarama -n 3 --joined --expect ok", None, 1, "not co-partitioned"),
+        ("load 12:java 12:custom --max-skew 9", Some(&even), 2, "is unknown"),
         ("consumers orders:12 -n 3 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
         ("consumers orders:12 -n 5 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
         ("consumers orders:12 -n 3 --rate 15000 --capacity 1000 --expect ok", None, 1, "5.00× its capacity"),
@@ -133,6 +146,9 @@ fn configuration_files_are_one_per_topic() {
         ("latin", format!("key.serializer={serializer}.StringSerializer\nserializer.encoding=ISO-8859-1")),
         ("values", format!("key.serializer={serializer}.StringSerializer\nvalue.serializer.encoding=UTF-16")),
         ("custom", format!("key.serializer={serializer}.StringSerializer\npartitioner.class=com.example.ByTenant")),
+        ("consumer", format!("group.id=billing\nkey.deserializer={serializer}.StringDeserializer")),
+        ("mine", "partition.assignment.strategy=com.example.TenantAssignor".into()),
+        ("twice", format!("key.serializer={serializer}.LongSerializer\nkey.serializer={serializer}.StringSerializer")),
         ("unknown", "acks=all".into()),
         ("group", "partition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor".into()),
     ] {
@@ -152,7 +168,19 @@ fn configuration_files_are_one_per_topic() {
         ("java utf16", 1),
         ("java latin", 2),
         ("java values", 0),
-        ("java custom", 1),
+        ("java custom", 2),
+        ("custom java --a-client java", 2),
+        ("java custom --accept partitioner", 0),
+        ("custom crc32 --accept partitioner", 1),
+        ("java java --b-client sarama", 1),
+        ("java crc32 --b-client java", 2),
+        ("java crc32 --b-client java --accept contradiction", 0),
+        ("java long b.format=text", 2),
+        ("java avro t3=8", 1),
+        ("consumer java java", 0),
+        ("java java mine --consumers 4", 2),
+        ("java java mine --consumers 4 --accept assignor", 0),
+        ("java twice", 2),
         ("java", 2),
         ("java unknown", 2),
         ("unknown java", 2),
@@ -180,6 +208,11 @@ fn cluster_output_passes_only_if_all_of_it_does() {
     let [calm, reset] = [0, 89_900].map(|lag| group("billing", &[(90_000, lag); 3]));
     let lagging = group("billing", &[(90_000, 40); 3]);
     let two_groups = lagging.clone() + &group("audit", &[(90_000, 2), (90_000, 2), (9_000_000, 2)]);
+    let assigned = |owners: [u32; 4]| {
+        let rows = ["x 0", "x 1", "y 0", "y 1"].into_iter().zip(owners);
+        group("app", &[])
+            + &rows.map(|(at, owner)| format!("app {at} 900 900 0 c{owner}-1 /10.0.0.1 c{owner}\n")).collect::<String>()
+    };
     let recording = |command: &str| {
         let reads = (0..400).map(|id| format!("\"GET\" \"session:{id}\"")).chain([command.into()]);
         reads.map(|command| format!("1790000000.000001 [0 10.0.0.7:5001] {command}\n")).collect::<Vec<_>>().concat()
@@ -191,7 +224,14 @@ fn cluster_output_passes_only_if_all_of_it_does() {
         ("--expect ok observed.group=billing", two_groups, 0, ""),
         ("--expect ok", reset.clone() + &calm, 0, ""),
         ("--expect ok", calm + &reset, 2, "order of the snapshots"),
+        ("--expect ok", (0..501).map(|id| group(&format!("g{id}"), &[(90_000, 40); 3])).collect(), 2, "partial-input"),
+        ("--expect ok --consumers 5", group("billing", &[(90_000, 40); 3]), 2, "members=5, but the input shows 3"),
+        ("join x:2 y:2 --client java --expect aligned --keys", assigned([1, 2, 1, 2]), 0, ""),
+        ("join x:2 y:2 --client java --expect aligned --keys", assigned([1, 2, 2, 1]), 1, "shows that the join fails"),
+        ("join y:1 x:1:java --expect aligned --keys", "x:0:5\ny:0:5\n".into(), 2, "Add y:1:CLIENT"),
+        ("join 3 3 --client java --expect aligned --keys", recording(r#""GET" "a""#), 2, "either Kafka or Redis"),
         ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:2:9002\n".into(), 0, ""),
+        ("load t:4 --max-skew 1.2 --accept contradiction", "t:0:9000\nt:1:9001\nt:2:9002\n".into(), 2, "omits some"),
         ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:3:9002\n".into(), 2, "omits some partitions"),
         // Partition 3 may be as large as partition 2.
         ("--max-skew 2.5", "t:0:10\nt:1:10\nt:2:9000\nt:4:10\n".into(), 2, "omits some partitions"),
@@ -224,6 +264,36 @@ fn a_join_fails_if_some_of_its_sampled_keys_differ_in_case() {
         let ended = finish(command(&args).current_dir(folder.path()), None);
         assert_eq!(ended.status, status, "{files}: {}", ended.said);
     }
+}
+
+#[test]
+fn the_flags_that_an_undecided_check_names_let_it_pass() {
+    let rows = |row: fn(u32) -> String| (0..600).map(row).collect::<String>();
+    let workbook = fs::read(crate::root().join("tests/fixtures/data/workbooks/sheets.xlsx")).unwrap();
+    for (input, flag) in [
+        (format!("tenant,bytes\n{}", rows(|id| format!("t-{id},{}\n", 10 + id % 7))).into_bytes(), "--weight none"),
+        (format!("key,count\n{}x,1,2\n", rows(|id| format!("t-{id},5\n"))).into(), "--accept rejected"),
+        (format!("order_id,user_id\n{}", rows(|id| format!("o-{id},u-{}\n", id % 300))).into(), "--key "),
+        (rows(|id| format!("{id}.0\n")).into(), "--damaged keep"),
+        (workbook, "--sheet EU"),
+    ] {
+        for check in ["load - 3:java --max-skew 1.5", "join 3 3 --client java --keys - --expect ok"] {
+            let ended = run(check, Some(&input));
+            let (_, flags) = ended.said.rsplit_once("confirm it with ").unwrap_or_default();
+            assert!(ended.status == 2 && flags.starts_with(flag), "{check}: {}", ended.said);
+            let settled = run(&format!("{check} --strict {}", flags.trim_end().trim_end_matches('.')), Some(&input));
+            assert_eq!(settled.status, 0, "{check} {flags}: {}", settled.said);
+        }
+    }
+}
+
+#[test]
+fn a_sheet_is_selected_by_name() {
+    let workbook = fs::read(crate::root().join("tests/fixtures/data/workbooks/sheets.xlsx")).unwrap();
+    let check = |sheet: &str, input: &[u8]| run(&format!("load - 3:java --max-skew 1.5 --sheet {sheet}"), Some(input));
+    assert_eq!(["EU", "US"].map(|sheet| check(sheet, &workbook).status), [0, 1]);
+    assert!(check("Asia", &workbook).said.contains("no sheet named “Asia”. Try one of: EU, US"));
+    assert!(check("EU", b"a\nb\n").said.contains("--sheet has no effect"));
 }
 
 #[test]

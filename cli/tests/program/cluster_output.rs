@@ -28,7 +28,7 @@ fn checks_set_the_exit_status() {
         ("offsets-1.txt --max-skew NaN", 2),
         ("offsets-1.txt observed.topic=other", 2),
         ("group-many-topics-1.txt --expect aligned", 1),
-        ("streams-exception-1.txt --expect aligned", 2),
+        ("streams-exception-1.txt --expect aligned", 1),
     ] {
         assert_eq!(run(args).0, status, "{args}");
     }

@@ -81,7 +81,7 @@ fn one_topic_has_nothing_of_the_example() {
 #[test]
 fn expect_checks_every_topic() {
     assert_eq!(run("v1: a=6 b=6 t3=6 --expect aligned", None).status, 0);
-    assert_eq!(run("a=6 b=6 t3=4 join=none --expect aligned", None).status, 0);
+    assert_eq!(run("a=6 b=6 t3=4 join=none --expect aligned", None).status, 2);
     let ended = run("a=6 b=6 t3=4 t3.name=refunds --expect aligned", None);
     assert!(ended.status == 1 && ended.said.contains("refunds (partition count)"), "{}", ended.said);
     assert!(ended.out.contains("--topic refunds"), "{}", ended.out);

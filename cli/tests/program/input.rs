@@ -169,7 +169,7 @@ fn configuration_cannot_pass_a_check_by_default() {
         )
         .status
     };
-    assert_eq!(status("", "partitioner.class=com.acme.TenantPartitioner"), 1);
+    assert_eq!(status("", "partitioner.class=com.acme.TenantPartitioner"), 2);
     assert_eq!(status("", "bootstrap.servers=b:9092\nacks=all"), 2);
     assert_eq!(status("--a-client java", "bootstrap.servers=b:9092\nacks=all"), 0);
 }

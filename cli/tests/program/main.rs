@@ -29,6 +29,7 @@ mod records;
 mod same_answer;
 mod scripts;
 mod slips;
+mod truth;
 mod twins;
 mod verdicts;
 mod wide_benchmark;
@@ -164,7 +165,7 @@ fn packed_files_are_opened() {
     let two = [gzip("key,count\nBBCA,2\n"), gzip("UNVR,1\n")].concat();
     assert_eq!(out("--a 6 --b 8 --csv", Some(&two)).lines().nth(2), Some("UNVR,3,3,yes,1"));
     let book = open("orders.xlsx");
-    let read = run("--a 6 --b 8 --csv", Some(&book));
+    let read = run("--a 6 --b 8 --csv --sheet Orders", Some(&book));
     assert!(read.said.starts_with("Excel workbook (Orders): key customer_id, weight count, 3 rows"), "{}", read.said);
     // As Excel shows them.
     let keys: Vec<_> = read.out.lines().skip(1).map(|row| row.split(',').next().unwrap()).collect();

@@ -57,7 +57,13 @@ fn agreed_tone(text: &str) -> Option<String> {
         let shown = ["\x1b[31m", "\x1b[32m", "\x1b[33m"].into_iter().find(|code| headline.contains(code));
         // A link to an example can list a deciding value as assumed.
         let asks = report["settings"]["own"] != true && checked.said.contains("was not given");
-        assert_eq!((shown, checked.status), (colour, if asks { 2 } else { status }), "{text}: {}", checked.said);
+        let is_blocked = status == 0 && checked.said.contains("warning: ");
+        assert_eq!(
+            (shown, checked.status),
+            (colour, if asks || is_blocked { 2 } else { status }),
+            "{text}: {}",
+            checked.said
+        );
 
         let takes_as_given = page.as_ref().is_some_and(|page| page["pending"].is_array());
         let is_question = ["missing-value", "assumed-value"].iter().any(|id| report["answer"]["id"] == *id);

@@ -206,7 +206,7 @@ fn files_pastes_and_snapshots_give_the_true_verdict_in_either_order() {
             let opened =
                 report(&survey::scenario(&snapshots.each_ref(), None, "panel=producer&join=keyed"), Vec::new());
             for page in [opened, pasted(topics, Panel::Producer)] {
-                assert_eq!((page.answer.id, status_of_verdict(page.verdict.id.id())), (answer, status), "{case}");
+                assert_eq!((page.answer.id.id(), status_of_verdict(page.verdict.id.id())), (answer, status), "{case}");
                 assert!(Voice::new(&page, &words).conditional().markdown("", None).contains(phrase), "{case}");
             }
             for panel in [Panel::Mapping, Panel::Alignment, Panel::Trace] {

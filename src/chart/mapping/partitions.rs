@@ -135,7 +135,7 @@ fn draw_marked_key(pen: &mut Pen, marked: MarkedKey, body: Rect, labels: &[(u32,
 
 /// Whether a key is named before heavier ones.
 fn is_wanted(report: &Report, states: &States, key: &KeyRow) -> bool {
-    states.is_typed(key.id) || report.typed.first() == Some(&key.id)
+    states.is_typed(key.id) || report.facts.typed.first() == Some(&key.id)
 }
 
 /// All partitions if they fit. Otherwise those of the pinned, typed and heaviest keys, leaving one box for the number of the others.

@@ -218,7 +218,7 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
 /// A cell's only key, or `bob +2` for a typed key. `None` if it has no such key, or no room for it.
 fn cell_name<'a>(report: &'a Report, cell: &Cell, width: f64, labels: &Labels) -> Option<(&'a KeyRow, String)> {
     let keys = report.keys.rows.iter().filter(|row| row.a == Some(cell.a) && row.b == Some(cell.b));
-    let recency = |row: &KeyRow| report.typed.iter().position(|id| *id == row.id);
+    let recency = |row: &KeyRow| report.facts.typed.iter().position(|id| *id == row.id);
     let is_only_key = cell.keys == 1 && !report.keys.has_only_record_counts;
     let row = keys.filter(|row| is_only_key || recency(row).is_some()).min_by_key(|row| recency(row))?;
     let others =

@@ -86,7 +86,7 @@ pub(super) fn texts(master: &MasterRow, report: &Report, labels: &Labels, is_bar
     const NOTABLE_CHANGE: f64 = 0.05;
     let (redis, share) = (&report.redis, master.share.unwrap_or(0.0));
     let percent = number::percent(share, labels);
-    let as_typed = report.master_shares_as_typed.get(usize::from(master.master)).copied().flatten();
+    let as_typed = report.facts.master_shares_as_typed.get(usize::from(master.master)).copied().flatten();
     let before = as_typed.filter(|before| !redis.is_small() && (before - share).abs() >= NOTABLE_CHANGE);
     let change = before.map(|before| format!("{} → {percent}", number::percent(before, labels)));
     let (with_unit, bare) = match (redis.has_unequal_keys(), redis.is_small()) {

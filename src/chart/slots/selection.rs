@@ -141,7 +141,7 @@ pub(super) fn select<'a>(
 /// The ids of the reader's key, the pinned one, the one that the text is about, and those typed into an example.
 fn wanted_keys(report: &Report, pin: Option<u32>) -> Vec<u32> {
     let telling = report.example_group().and_then(|example| example.telling_key());
-    let typed = report.typed.iter().take(if report.settings.is_own { 1 } else { usize::MAX });
+    let typed = report.facts.typed.iter().take(if report.settings.is_own { 1 } else { usize::MAX });
     [Some(YourKey::ID), pin, telling].into_iter().flatten().chain(typed.copied()).collect()
 }
 

@@ -45,7 +45,7 @@ static LIBRARIES: [Library; 19] = [
     with_settings("rust-rdkafka", r"rdkafka::|FutureProducer|ClientConfig::new", r"Producer"),
     with_settings("php-rdkafka", r"RdKafka\\|RD_KAFKA_MSG_PARTITIONER", r"Producer\("),
     with_settings("rdkafka-ruby", r"Rdkafka::|WaterDrop::|Karafka::", r"(?i)producer"),
-    inline("sarama-hash", r"\bsarama\.|(?:IBM|Shopify)/sarama", r"\.Producer\.\w+ ="),
+    inline("sarama-hash", r"\bsarama\.|(?:IBM|Shopify)/sarama", r"\.Producer\.[\w.]+ ="),
     inline("franz-go", r"\bkgo\.", r"kgo\.DefaultProduceTopic\("),
     inline(
         "kafka-go-round-robin",

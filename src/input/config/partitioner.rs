@@ -131,7 +131,9 @@ pub fn read(settings: &Settings, library: Option<&str>, is_kafka: bool) -> Readi
             |index: usize| node_calls.iter().flatten().any(|call| call[index].contains(&setting.span.start));
         if setting.is_null {
             out.is_stated |= setting.is("partitioner.class");
-        } else if setting.is("partitioner.ignore.keys") && (has_class || setting.value == ["false"]) {
+        } else if setting.is("partitioner.ignore.keys")
+            && (has_class || matches!(&setting.value[..], [value] if value.eq_ignore_ascii_case("false")))
+        {
             // It is off, or a partitioner class overrides it.
         } else if setting.is("partitioner") && is_in_argument(0) {
             out.is_dropped = true;

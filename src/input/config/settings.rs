@@ -143,8 +143,11 @@ impl Settings {
     /// `None` if nothing in the text can concern a Kafka client.
     pub fn read(all: &[&str]) -> Option<Self> {
         let lines = within_limit(all);
-        lines.iter().find(|line| line.contains(['=', ':', '(']) && RELEVANT.is_match(line))?;
-        let active = lines.iter().copied().filter(|line| !COMMENT.is_match(line) || line.starts_with("#define "));
+        lines.iter().find(|line| RELEVANT.is_match(line) || line.contains('\\'))?;
+        let entries = super::properties::normalise(lines);
+        entries.iter().find(|line| line.contains(['=', ':', '(']) && RELEVANT.is_match(line))?;
+        let active =
+            entries.iter().map(|line| &**line).filter(|line| !COMMENT.is_match(line) || line.starts_with("#define "));
         let (skipped, parsed): (Vec<_>, Vec<_>) = active.partition(|line| DOUBTFUL.is_match(line));
         let mut text = parsed.join("\n");
         let (nested_start, mut budget) = (text.len(), MAX_BYTES);

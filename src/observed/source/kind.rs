@@ -110,6 +110,8 @@ choice! {
         Assignor = "assignor",
         /// Name: the id of a producer client.
         Client = "client",
+        /// Name: the id of the producer's library with its default partitioner, if the configured one is not known.
+        ProducerLibrary = "producer-library",
         /// Name: the id of a key format.
         KeyFormat = "format",
         /// Name: a [`Note`]. Values: the numbers in its message.

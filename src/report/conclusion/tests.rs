@@ -30,7 +30,7 @@ fn up_to_forty_keys_the_groups_have_a_sign_and_keep_their_id() {
         let (scenario, issues) =
             link::read(&format!("v1:topics=1&panel=redis&{fields}"), Some(keys.concat().as_bytes()));
         let report = report(&scenario, issues);
-        (report.answer.glyph(), report.answer.id, report.answer.tone.id())
+        (report.answer.glyph(), report.answer.id.id(), report.answer.tone.id())
     };
     assert_eq!(signed(2, ""), ("off", "placed", "off"));
     assert_eq!([1, 20].map(|users| signed(users, "redis.tags=on")), [("on", "one-slot", "on"); 2]);
@@ -79,15 +79,41 @@ fn a_certain_failure_is_a_problem_that_leads_the_headline() {
         ),
         (format!("{group}&panel=consumers"), "even-members", Reason::OverCapacity, "The busiest consumer gets 1.2"),
         (format!("{group}&panel=plan"), "no-count", Reason::OverCapacity, "The group is overloaded"),
+        (format!("{join}&t3=6&t3.null=2"), "aligned", Reason::NullKeys, "Records without a key miss"),
+        (
+            "topics=2&a=6&b=6&b.client=sarama-hash&join=keyed&members=3&panel=consumers".into(),
+            "even-partitions",
+            Reason::NotCoPartitioned,
+            "The topics are not co-partitioned.",
+        ),
+        (
+            format!("{join}&a.name=x&b.name=y&observed=source+group;owner+x+1,1,1,2,2,2;owner+y+2,1,1,1,2,2"),
+            "aligned",
+            Reason::ObservedBreak,
+            "The cluster output shows that the join fails.",
+        ),
         (tags.into(), "crossslot", Reason::CollidingName, "1 key would get the name of another"),
     ] {
         let report = report(&link::read(&format!("v1:origin=own&assignor=range&{fields}"), None).0, Vec::new());
         let headline = Voice::new(&report, &Words::of(Lang::En)).sentence().lead.plain();
-        assert_eq!((report.answer.id, report.answer.tone.id(), report.answer.reason), (id, "off", Some(reason)));
+        assert_eq!((report.answer.id.id(), report.answer.tone.id(), report.answer.reason), (id, "off", Some(reason)));
         assert!(headline.starts_with(lead), "{fields}: {headline}");
     }
     let few = report(&link::read(&format!("v1:origin=own&{join}&b.null=1"), None).0, Vec::new()).answer;
     assert_eq!((few.tone.id(), few.reason), ("luck", Some(Reason::NullKeys)));
+}
+
+#[test]
+fn a_reservation_covers_every_topic_and_every_panel_with_its_subject() {
+    for (fields, reason) in [
+        ("topics=3&t3=6&t3.client=java&t3.null=1&join=keyed&patterns=k-<1..900>", Reason::NullKeys),
+        ("topics=3&t3=6&t3.client=java&t3.null=50&patterns=k-<1..9000>&panel=load", Reason::UncheckedTopic),
+        ("topics=2&a.salt=4&b.salt=4&join=keyed&members=3&panel=consumers", Reason::SaltedJoin),
+    ] {
+        let link = format!("v1:origin=own&assignor=range&a=6&b=6&{fields}");
+        let answer = report(&link::read(&link, None).0, Vec::new()).answer;
+        assert_eq!((answer.tone.id(), answer.reason), ("luck", Some(reason)), "{fields}");
+    }
 }
 
 #[test]
@@ -106,5 +132,5 @@ fn the_tone_of_a_replay_is_that_of_its_step() {
     let at = |step: &str| report(&link::read(&format!("v1:panel=records{step}"), None).0, Vec::new()).answer;
     assert_eq!((at("").tone.id(), at("").reason), ("off", None));
     let stored = at("&records.step=1");
-    assert_eq!((stored.id, stored.tone.id(), stored.reason), ("lookups-miss", "none", Some(Reason::Step)));
+    assert_eq!((stored.id.id(), stored.tone.id(), stored.reason), ("lookups-miss", "none", Some(Reason::Step)));
 }

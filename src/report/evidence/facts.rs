@@ -30,6 +30,8 @@ pub(crate) struct Judgement {
     pub pair: Option<JudgedPair>,
     /// Whether the settings of some topic do not compute the partitions of its records.
     pub contradicts_settings: bool,
+    /// The topics whose settings do.
+    pub reproduced: Vec<TopicId>,
     /// Whether the values that are not assumed break the join by themselves.
     pub is_broken_as_given: bool,
 }
@@ -57,6 +59,7 @@ impl Judgement {
             let explained = Hypothesis::configured(topic).map(|producer| tester.explained_by(producer)).transpose()?;
             let is_reproduced = explained.map(|explained| explained.records == found.records_with_key);
             judgement.contradicts_settings |= is_reproduced == Some(false);
+            judgement.reproduced.extend((is_reproduced == Some(true)).then_some(id));
             judgement.topics.push(observed(scenario, (id, topic), &found, is_reproduced, &tester)?);
         }
         // An example's topics are compared even without a join.

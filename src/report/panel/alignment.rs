@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, PanelModel, Policy, Report, ReportUpdate, Resumable,
+    Answer, AnswerId, Context, PanelModel, Policy, Report, ReportUpdate, Resumable,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -15,6 +15,7 @@ use crate::report::{
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects: mapping::subjects,
     dependencies,
     offered_fixes: mapping::offered_fixes,
     yields_to_records: |report| report.verdict.is_overruled(),
@@ -35,8 +36,8 @@ pub(crate) enum AlignmentAnswer {
 impl From<AlignmentAnswer> for Answer {
     fn from(answer: AlignmentAnswer) -> Self {
         match answer {
-            AlignmentAnswer::OneTopic => Self::undecided("one-topic").unsigned(),
-            AlignmentAnswer::NotJoined => Self::undecided("not-joined"),
+            AlignmentAnswer::OneTopic => Self::undecided(AnswerId::OneTopic).unsigned(),
+            AlignmentAnswer::NotJoined => Self::undecided(AnswerId::NotJoined),
             AlignmentAnswer::Compared(answer) => answer.into(),
         }
     }

@@ -6,7 +6,8 @@
 use alloc::{boxed::Box, rc::Rc, vec::Vec};
 
 use super::{
-    Answer, Context, Fix, FixVerifier, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
+    Answer, AnswerId, Context, Fix, FixVerifier, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
+    Subject,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -27,6 +28,7 @@ use crate::{
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects: |_| [Subject::Keys, Subject::Resize].into(),
     dependencies,
     fixes,
     needs_keys: true,
@@ -120,9 +122,9 @@ impl From<ChangeAnswer> for Answer {
             ChangeAnswer::NeedsKeys => Self::NEEDS_KEYS,
             ChangeAnswer::NoKeys => Self::NO_KEYS,
             ChangeAnswer::NotEvaluated(answer) => answer.into(),
-            ChangeAnswer::NotComputed => Self::undecided("not-computed"),
-            ChangeAnswer::KeysStay => Self::good("keys-stay"),
-            ChangeAnswer::KeysMove => Self::problem("keys-move"),
+            ChangeAnswer::NotComputed => Self::undecided(AnswerId::NotComputed),
+            ChangeAnswer::KeysStay => Self::good(AnswerId::KeysStay),
+            ChangeAnswer::KeysMove => Self::problem(AnswerId::KeysMove),
         }
     }
 }

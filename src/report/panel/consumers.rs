@@ -6,8 +6,9 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, PanelModel, Policy, Report,
+    Answer, AnswerId, Context, Fix, PanelModel, Policy, Report, Subject,
     mapping::{self, MappingAnswer},
+    those,
 };
 use crate::{
     assignor::Assignor,
@@ -30,11 +31,12 @@ pub(super) const MODEL: PanelModel = PanelModel {
         {
             Answer::risk(Answer::from(together).id)
         }
-        unequal @ ConsumersAnswer::UnequalPartitions if report.group_doubts.has_headroom() => {
+        unequal @ ConsumersAnswer::UnequalPartitions if report.facts.group_doubts.has_headroom() => {
             Answer::good(Answer::from(unequal).id)
         }
         answer => answer.into(),
     },
+    subjects,
     dependencies,
     // Without a join the question is the balance of the load, which depends on every partition.
     needs_whole_topic: |report| {
@@ -52,6 +54,21 @@ pub(super) const MODEL: PanelModel = PanelModel {
     compares_assignors,
     ..super::DEFAULT
 };
+
+fn subjects(report: &Report) -> Vec<Subject> {
+    use ConsumersAnswer::{Balanced, EqualPartitions, KeysSplit, KeysTogether};
+    let (answer, settings) = (answer(report), &report.settings);
+    those([
+        (Subject::Group, true),
+        (Subject::Join, true),
+        // Whether a consumer is idle does not depend on the keys.
+        (Subject::Keys, !settings.is_joined() && report.consumers.idle == 0),
+        (Subject::Traffic, answer == Balanced),
+        (Subject::Balance, answer == Balanced),
+        (Subject::CoLocation, matches!(answer, KeysSplit | KeysTogether)),
+        (Subject::Assignor, settings.is_joined_by_key() && matches!(answer, KeysTogether | EqualPartitions)),
+    ])
+}
 
 /// Whether the assignment suits the join or, without one, spreads the work.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -88,19 +105,19 @@ impl From<ConsumersAnswer> for Answer {
     fn from(answer: ConsumersAnswer) -> Self {
         match answer {
             ConsumersAnswer::NoKeys => Self::NO_KEYS,
-            ConsumersAnswer::ShareGroup => Self::good("members-share"),
-            ConsumersAnswer::ShareGroupBreaksJoin => Self::problem("pairs-shared"),
-            ConsumersAnswer::IdleConsumers => Self::problem("idle-members"),
-            ConsumersAnswer::SingleKey => Self::good("placed").unsigned(),
-            ConsumersAnswer::HotConsumer => Self::problem("hot-member"),
-            ConsumersAnswer::Balanced => Self::good("even-members"),
+            ConsumersAnswer::ShareGroup => Self::good(AnswerId::ShareGroupWithoutJoin),
+            ConsumersAnswer::ShareGroupBreaksJoin => Self::problem(AnswerId::ShareGroupBreaksJoin),
+            ConsumersAnswer::IdleConsumers => Self::problem(AnswerId::IdleConsumers),
+            ConsumersAnswer::SingleKey => Self::good(AnswerId::Placed).unsigned(),
+            ConsumersAnswer::HotConsumer => Self::problem(AnswerId::HotConsumer),
+            ConsumersAnswer::Balanced => Self::good(AnswerId::EvenConsumers),
             ConsumersAnswer::Unassigned(answer) => answer.into(),
-            ConsumersAnswer::KeysSplit | ConsumersAnswer::PartitionsSplit => Self::mismatch("pairs-parted"),
-            ConsumersAnswer::CountsDiffer => Self::mismatch("count-differs"),
-            ConsumersAnswer::EqualPartitions => Self::good("even-partitions"),
-            ConsumersAnswer::UnequalPartitions => Self::risk("uneven-partitions"),
-            ConsumersAnswer::TopicsDiffer => Self::mismatch("topics-differ"),
-            ConsumersAnswer::KeysTogether => Self::good("pairs-together"),
+            ConsumersAnswer::KeysSplit | ConsumersAnswer::PartitionsSplit => Self::mismatch(AnswerId::PartitionsSplit),
+            ConsumersAnswer::CountsDiffer => Self::mismatch(AnswerId::CountDiffers),
+            ConsumersAnswer::EqualPartitions => Self::good(AnswerId::EqualPartitions),
+            ConsumersAnswer::UnequalPartitions => Self::risk(AnswerId::UnequalPartitions),
+            ConsumersAnswer::TopicsDiffer => Self::mismatch(AnswerId::TopicsDiffer),
+            ConsumersAnswer::KeysTogether => Self::good(AnswerId::KeysTogether),
         }
     }
 }
@@ -212,8 +229,8 @@ fn dependencies(report: &Report, policy: Policy) -> Vec<Dependency> {
     };
     let group = [Need::Result.of(Setting::Consumers), assignor.of(Setting::Assignor)];
     let mut all = [dependency::counts(&topics), producers, group.into()].concat();
-    if report.group_doubts.is_too_small {
-        // It is overloaded with any producer and assignor.
+    if report.facts.group_doubts.is_too_small || report.breaks_join_without_keys(policy) {
+        // The group is overloaded, or the join broken, whatever the other values are.
         all.iter_mut().filter(|one| one.need == Need::Verdict).for_each(|one| one.need = Need::Fix);
     }
     all

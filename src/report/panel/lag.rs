@@ -5,7 +5,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable,
+    Answer, AnswerId, Context, Fix, FixVerifier, PanelModel, Report, ReportUpdate, Resumable,
     plan::{self, PlanAnswer},
 };
 use crate::report::{
@@ -17,6 +17,7 @@ pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
     fixes,
+    subjects: |report| plan::forecast_subjects(answer(report).into()),
     // Like a plan, it needs the partition counts, the group size and the traffic of the whole topic, and shows every fix that it has.
     dependencies: |report, policy| {
         plan::dependencies(report, policy, plan::need_unless_group_is_too_small(report), Need::Verdict)
@@ -58,11 +59,11 @@ impl From<LagAnswer> for Answer {
     fn from(answer: LagAnswer) -> Self {
         match answer {
             LagAnswer::NotEvaluated(answer) => answer.into(),
-            LagAnswer::NoModel => Self::undecided("no-model"),
-            LagAnswer::Grows => Self::problem("lag-grows"),
-            LagAnswer::Stays => Self::problem("lag-stays"),
-            LagAnswer::Drains => Self::good("lag-drains"),
-            LagAnswer::NoLag => Self::good("no-lag"),
+            LagAnswer::NoModel => Self::undecided(AnswerId::NoModel),
+            LagAnswer::Grows => Self::problem(AnswerId::LagGrows),
+            LagAnswer::Stays => Self::problem(AnswerId::LagStays),
+            LagAnswer::Drains => Self::good(AnswerId::LagDrains),
+            LagAnswer::NoLag => Self::good(AnswerId::NoLag),
         }
     }
 }

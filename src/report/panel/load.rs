@@ -5,9 +5,9 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
+    Answer, AnswerId, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
     producer::{self, ProducerAnswer},
-    when_report_is_built,
+    those, when_report_is_built,
 };
 use crate::report::dependency::{self, Dependency, Need};
 use crate::report::fix::{FixKind, Risk, Target, edit};
@@ -21,7 +21,7 @@ use crate::{
     },
     partitioner::{Rule, catalog::resolve},
     report::{
-        MANY, Overall, Placements,
+        MANY, Overall, Placements, concern,
         context::Detail,
         fix::{count::resize, is_clearly_lower},
         load::{self, ChoiceRow, choices::Choice},
@@ -38,6 +38,7 @@ const MIN_KEYS_BEYOND_CHANCE: u32 = 20;
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects,
     dependencies,
     fixes,
     // Any finding about the load in pasted output of Kafka's tools takes precedence over the computed load.
@@ -45,6 +46,12 @@ pub(super) const MODEL: PanelModel = PanelModel {
     yields_to_records: is_not_hashed,
     ..super::DEFAULT
 };
+
+fn subjects(report: &Report) -> Vec<concern::Subject> {
+    use concern::Subject::{Keys, Load, Traffic};
+    let is_measured = matches!(answer(report), LoadAnswer::Measured(_) | LoadAnswer::SmallSample | LoadAnswer::Spread);
+    those([(Keys, true), (Traffic, is_measured), (Load, is_measured)])
+}
 
 /// Whether sampled records show that no single hash places the keys, so that a computed load says nothing about the topic.
 pub(super) fn is_not_hashed(report: &Report) -> bool {
@@ -129,12 +136,14 @@ impl From<LoadAnswer> for Answer {
         match answer {
             LoadAnswer::NoKeys => Self::NO_KEYS,
             LoadAnswer::PartialSample => Self::PARTIAL_SAMPLE,
-            LoadAnswer::OnePartitionSample => Self::undecided("one-partition-sample"),
-            LoadAnswer::SmallSample => Self::undecided("small-sample"),
+            LoadAnswer::OnePartitionSample => Self::undecided(AnswerId::OnePartitionSample),
+            LoadAnswer::SmallSample => Self::undecided(AnswerId::SmallSample),
             // "Drawn" means that the partitions are chosen at random.
-            LoadAnswer::Spread => Self::good("drawn-load"),
-            LoadAnswer::Measured(SkewKind::Even) => Self::good("even-load"),
-            LoadAnswer::Measured(skew) => Self::problem(skew.id()),
+            LoadAnswer::Spread => Self::good(AnswerId::SpreadLoad),
+            LoadAnswer::Measured(SkewKind::Even) => Self::good(AnswerId::EvenLoad),
+            LoadAnswer::Measured(SkewKind::TooFewKeys) => Self::problem(AnswerId::TooFewKeys),
+            LoadAnswer::Measured(SkewKind::HotKey) => Self::problem(AnswerId::HotKey),
+            LoadAnswer::Measured(SkewKind::HotPartition) => Self::problem(AnswerId::HotPartition),
         }
     }
 }

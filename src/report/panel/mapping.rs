@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::{Answer, Fix, PanelModel, Policy, Report};
+use super::{Answer, AnswerId, Fix, PanelModel, Policy, Report, Subject, those};
 use crate::{
     report::{
         dependency::{self, Dependency, Need},
@@ -14,11 +14,16 @@ use crate::{
 
 pub(super) const MODEL: PanelModel = PanelModel {
     answer: |report| answer(report).into(),
+    subjects,
     dependencies: |report, policy| dependencies(report, policy, Need::Result),
     offered_fixes,
     yields_to_records,
     ..super::DEFAULT
 };
+
+pub(super) fn subjects(report: &Report) -> Vec<Subject> {
+    those([(Subject::Join, true), (Subject::Assignor, report.rests_on_group())])
+}
 
 /// Where the keys go.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,12 +41,20 @@ impl From<MappingAnswer> for Answer {
     fn from(answer: MappingAnswer) -> Self {
         match answer {
             MappingAnswer::NoKeys => Self::NO_KEYS,
-            MappingAnswer::NotComputed => Self::undecided("not-computed"),
-            MappingAnswer::Placed => Self::good("placed").unsigned(),
-            // `NotNeeded`: this kind of join does not require co-partitioning.
-            MappingAnswer::Verdict(kind @ (VerdictKind::Aligned | VerdictKind::NotNeeded)) => Self::good(kind.id()),
-            MappingAnswer::Verdict(kind @ VerdictKind::AlignedByLuck) => Self::risk(kind.id()),
-            MappingAnswer::Verdict(kind) => Self::mismatch(kind.id()),
+            MappingAnswer::NotComputed => Self::undecided(AnswerId::NotComputed),
+            MappingAnswer::Placed => Self::good(AnswerId::Placed).unsigned(),
+            MappingAnswer::Verdict(kind) => match kind {
+                VerdictKind::Aligned => Self::good(AnswerId::Aligned),
+                VerdictKind::NotNeeded => Self::good(AnswerId::NotNeeded),
+                VerdictKind::AlignedByLuck => Self::risk(AnswerId::AlignedByLuck),
+                VerdictKind::SplitByConsumers => Self::mismatch(AnswerId::SplitByConsumers),
+                VerdictKind::KeyDiffers => Self::mismatch(AnswerId::KeyDiffers),
+                VerdictKind::CountDiffers => Self::mismatch(AnswerId::CountDiffers),
+                VerdictKind::BytesDiffer => Self::mismatch(AnswerId::BytesDiffer),
+                VerdictKind::HashDiffers => Self::mismatch(AnswerId::HashDiffers),
+                VerdictKind::TopicsDiffer => Self::mismatch(AnswerId::TopicsDiffer),
+                VerdictKind::Undecided => Self::undecided(AnswerId::Undecided),
+            },
         }
     }
 }

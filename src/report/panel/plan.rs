@@ -6,9 +6,10 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
-    Answer, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
+    Answer, AnswerId, Context, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
+    Subject,
     mapping::{self, MappingAnswer},
-    when_report_is_built,
+    those, when_report_is_built,
 };
 use crate::report::fix::{
     FixKind, Regression, Risk, Target,
@@ -27,11 +28,13 @@ use crate::{
         plan::{self, EPSILON, Outcome, PlanOption, PlanReport, TARGET},
     },
     scenario::{Join, Setting, TopicId},
+    tone::Tone,
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects: |report| [forecast_subjects(answer(report).into()), [Subject::Plan].into()].concat(),
     dependencies: |report, policy| dependencies(report, policy, need_for_producer(report), Need::Detail),
     needs_whole_topic: |_| true,
     fixes,
@@ -39,6 +42,12 @@ pub(super) const MODEL: PanelModel = PanelModel {
     offered_fixes: |report| report.panel_fixes.iter().chain(join_fix(report)).collect(),
     ..super::DEFAULT
 };
+
+/// The subjects that a plan shares with the lag model.
+pub(super) fn forecast_subjects(answer: Answer) -> Vec<Subject> {
+    let is_good = answer.severity == Tone::Good;
+    those([(Subject::Keys, true), (Subject::Traffic, is_good), (Subject::Forecast, is_good)])
+}
 
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     let Some(plan) = compute(context)? else { return Ok(None) };
@@ -53,7 +62,7 @@ pub(super) fn update<'a>(context: &Context, mut plan: PlanReport) -> Resumable<O
             plan.options.retain(|option| !option.is_salt() && option.id != OptionKind::DedicatedPartition);
         }
         report.plan = Some(Box::new(plan));
-        report.group_with_headroom = group_with_headroom;
+        report.facts.group_with_headroom = group_with_headroom;
     }))
 }
 
@@ -79,11 +88,12 @@ impl From<PlanAnswer> for Answer {
         match answer {
             PlanAnswer::NeedsKeys => Self::NEEDS_KEYS,
             PlanAnswer::NotEvaluated(answer) => answer.into(),
-            PlanAnswer::AssumesEvenLoad(reason) => Self::undecided(reason.id()),
-            PlanAnswer::Recommends(action @ (PlanAction::KeepCount | PlanAction::CreateTopic)) => {
-                Self::good(action.id())
-            }
-            PlanAnswer::Recommends(action) => Self::problem(action.id()),
+            PlanAnswer::AssumesEvenLoad(PlanReason::SmallSample) => Self::undecided(AnswerId::SmallSample),
+            PlanAnswer::AssumesEvenLoad(_) => Self::undecided(AnswerId::EvenSpread),
+            PlanAnswer::Recommends(PlanAction::KeepCount) => Self::good(AnswerId::KeepCount),
+            PlanAnswer::Recommends(PlanAction::CreateTopic) => Self::good(AnswerId::CreateTopic),
+            PlanAnswer::Recommends(PlanAction::IncreaseCount) => Self::problem(AnswerId::IncreaseCount),
+            PlanAnswer::Recommends(PlanAction::NoCount) => Self::problem(AnswerId::NoCount),
         }
     }
 }

@@ -6,7 +6,8 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Finding, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, when_report_is_built,
+    Answer, AnswerId, Context, Finding, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario, Subject,
+    those, when_report_is_built,
 };
 use crate::report::{
     dependency::{self, Dependency, Need},
@@ -16,22 +17,15 @@ use crate::report::{
 use crate::{
     judge::{join::Join, topic::Fault},
     observed::diagnose::FindingKind,
-    report::Reason,
     report::evidence::{self, Candidate, Found, JoinSeen, JudgedPair},
     scenario::{Setting, TopicId},
-    tone::Tone,
 };
 
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
-    answer: |report| {
-        let answer = Answer::from(answer(report));
-        let refutes_count = TopicId::PAIR.into_iter().any(|topic| report.count_above_stated(topic).is_some());
-        if refutes_count && answer.tone == Tone::Good {
-            answer.because(Reason::HigherCount, Tone::Risk)
-        } else {
-            answer
-        }
+    answer: |report| answer(report).into(),
+    subjects: |report| {
+        those([(Subject::Sample, true), (Subject::Join, matches!(answer(report), ProducerAnswer::Join(_)))])
     },
     dependencies,
     offered_fixes,
@@ -74,21 +68,21 @@ pub(crate) enum ProducerAnswer {
 impl From<ProducerAnswer> for Answer {
     fn from(answer: ProducerAnswer) -> Self {
         match answer {
-            ProducerAnswer::NoRecords => Self::undecided("nothing-seen").unsigned(),
+            ProducerAnswer::NoRecords => Self::undecided(AnswerId::NoRecords).unsigned(),
             ProducerAnswer::NoKeys => Self::NO_KEYS,
-            ProducerAnswer::TooFewKeys => Self::undecided("few-records"),
-            ProducerAnswer::NoPartitionerFits => Self::undecided("no-rule"),
-            ProducerAnswer::Identified => Self::good("identified"),
-            ProducerAnswer::Join(Join::Aligned) => Self::good("written-alike"),
-            ProducerAnswer::Join(Join::Broken(_)) => Self::mismatch("written-apart"),
-            ProducerAnswer::Join(Join::Undecided(_)) => Self::undecided("undecided"),
+            ProducerAnswer::TooFewKeys => Self::undecided(AnswerId::FewRecords),
+            ProducerAnswer::NoPartitionerFits => Self::undecided(AnswerId::NoPartitionerFits),
+            ProducerAnswer::Identified => Self::good(AnswerId::Identified),
+            ProducerAnswer::Join(Join::Aligned) => Self::good(AnswerId::WrittenAlike),
+            ProducerAnswer::Join(Join::Broken(_)) => Self::mismatch(AnswerId::WrittenApart),
+            ProducerAnswer::Join(Join::Undecided(_)) => Self::undecided(AnswerId::Undecided),
             ProducerAnswer::Fault(fault, _) => match fault {
-                Fault::NoKeys => Self::problem("null-keys"),
-                Fault::MixedKeys(_) => Self::problem("mixed-keys"),
-                Fault::Pinned(_) => Self::problem("one-partition"),
-                Fault::SeveralProducers => Self::mismatch("several-writers"),
-                Fault::SplitKeys => Self::problem("split-keys"),
-                Fault::EarlierCount(_) => Self::problem("earlier-count"),
+                Fault::NoKeys => Self::problem(AnswerId::NullKeys),
+                Fault::MixedKeys(_) => Self::problem(AnswerId::MixedKeys),
+                Fault::Pinned(_) => Self::problem(AnswerId::OnePartition),
+                Fault::SeveralProducers => Self::mismatch(AnswerId::SeveralPartitioners),
+                Fault::SplitKeys => Self::problem(AnswerId::SplitKeys),
+                Fault::EarlierCount(_) => Self::problem(AnswerId::EarlierCount),
             },
         }
     }

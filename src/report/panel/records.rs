@@ -4,7 +4,10 @@
 
 use alloc::{boxed::Box, vec::Vec};
 
-use super::{Answer, Context, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, when_report_is_built};
+use super::{
+    Answer, AnswerId, Context, Fix, PanelModel, Policy, Report, ReportUpdate, Resumable, Subject, those,
+    when_report_is_built,
+};
 use crate::report::{
     TopicSettings,
     dependency::{self, Dependency, Need},
@@ -22,6 +25,7 @@ use crate::{
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects,
     dependencies,
     offered_fixes,
     yields_to_records: |report| {
@@ -31,6 +35,12 @@ pub(super) const MODEL: PanelModel = PanelModel {
     needs_keys: true,
     ..super::DEFAULT
 };
+
+fn subjects(report: &Report) -> Vec<Subject> {
+    let Some(records) = &report.records else { return Vec::new() };
+    let of_join = if records.story == Story::Join { super::mapping::subjects(report) } else { Vec::new() };
+    [of_join, those([(Subject::Replay, true), (Subject::Keys, records.resize.is_some())])].concat()
+}
 
 /// Replays the join or the resize. `placements` has every key's partition.
 fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
@@ -105,17 +115,17 @@ impl From<RecordsAnswer> for Answer {
         match answer {
             RecordsAnswer::NoKeys => Self::NO_KEYS,
             RecordsAnswer::NeedsKeys => Self::NEEDS_KEYS,
-            RecordsAnswer::ShareGroup => Self::undecided("share-group"),
-            RecordsAnswer::ShareGroupBreaksJoin => Self::problem("share-group"),
-            RecordsAnswer::NotJoined => Self::undecided("not-joined"),
-            RecordsAnswer::NoGrowth => Self::undecided("no-growth"),
-            RecordsAnswer::NotComputed => Self::undecided("not-computed"),
-            RecordsAnswer::LookupsHit => Self::good("lookups-hit"),
-            RecordsAnswer::LookupsHitByLuck => Self::risk("lookups-hit-by-luck"),
-            RecordsAnswer::LookupsMiss => Self::mismatch("lookups-miss"),
-            RecordsAnswer::OrderKept => Self::good("order-kept"),
-            RecordsAnswer::OrderKeptByLuck => Self::risk("order-by-luck"),
-            RecordsAnswer::StaleValue => Self::mismatch("stale-value"),
+            RecordsAnswer::ShareGroup => Self::undecided(AnswerId::ShareGroup),
+            RecordsAnswer::ShareGroupBreaksJoin => Self::problem(AnswerId::ShareGroup),
+            RecordsAnswer::NotJoined => Self::undecided(AnswerId::NotJoined),
+            RecordsAnswer::NoGrowth => Self::undecided(AnswerId::NoGrowth),
+            RecordsAnswer::NotComputed => Self::undecided(AnswerId::NotComputed),
+            RecordsAnswer::LookupsHit => Self::good(AnswerId::LookupsHit),
+            RecordsAnswer::LookupsHitByLuck => Self::risk(AnswerId::LookupsHitByLuck),
+            RecordsAnswer::LookupsMiss => Self::mismatch(AnswerId::LookupsMiss),
+            RecordsAnswer::OrderKept => Self::good(AnswerId::OrderKept),
+            RecordsAnswer::OrderKeptByLuck => Self::risk(AnswerId::OrderKeptByLuck),
+            RecordsAnswer::StaleValue => Self::mismatch(AnswerId::StaleValue),
         }
     }
 }

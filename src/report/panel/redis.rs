@@ -6,8 +6,8 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Finding, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable, Scenario,
-    when_report_is_built,
+    Answer, AnswerId, Context, Finding, Fix, FixVerifier, PanelModel, Policy, Report, ReportUpdate, Resumable,
+    Scenario, Subject, those, when_report_is_built,
 };
 use crate::judge::balance as judge;
 use crate::observed::{
@@ -17,7 +17,6 @@ use crate::observed::{
 use crate::redis::answer::Reason as ReplyReason;
 use crate::report::fix::{FixKind, Regression, Risk, Target, edit};
 use crate::report::{
-    Reason,
     dependency::{Dependency, Need},
     fix::is_clearly_lower,
     redis::{self, RedisReport, TagFlaw, TaggingReport},
@@ -28,6 +27,9 @@ use crate::tone::Tone;
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: with_tone_of_headline,
+    subjects: |Report { redis, .. }| {
+        those([(Subject::Slots, true), (Subject::Keys, redis.command.is_example || redis.command.text.is_empty())])
+    },
     dependencies,
     fixes,
     offered_fixes,
@@ -55,7 +57,7 @@ fn analyze<'a>(context: &'a Context) -> Resumable<Option<ReportUpdate<'a>>> {
     });
     Ok(when_report_is_built(|report| {
         report.redis = redis;
-        report.master_shares_as_typed = shares_as_typed;
+        report.facts.master_shares_as_typed = shares_as_typed;
         if let Some(link) = link {
             (report.link, report.link_complete) = link;
         }
@@ -101,52 +103,35 @@ pub(crate) enum RedisAnswer {
 impl From<RedisAnswer> for Answer {
     fn from(answer: RedisAnswer) -> Self {
         match answer {
-            RedisAnswer::CommandsAccepted => Self::good("answered"),
-            RedisAnswer::CommandsSkipped => Self::undecided("answered"),
-            RedisAnswer::WatchSharesMaster | RedisAnswer::RunsSeparately => Self::risk("answered"),
-            RedisAnswer::UndeclaredKey => Self::problem("undeclared-key"),
+            RedisAnswer::CommandsAccepted => Self::good(AnswerId::Answered),
+            RedisAnswer::CommandsSkipped => Self::undecided(AnswerId::Answered),
+            RedisAnswer::WatchSharesMaster | RedisAnswer::RunsSeparately => Self::risk(AnswerId::Answered),
+            RedisAnswer::UndeclaredKey => Self::problem(AnswerId::UndeclaredKey),
             RedisAnswer::CommandSpansSlots | RedisAnswer::PatternsSpanSlots | RedisAnswer::GroupsSpanSlots => {
-                Self::mismatch("crossslot")
+                Self::mismatch(AnswerId::CrossSlot)
             }
-            RedisAnswer::CommandRejected | RedisAnswer::HasObstacle => Self::problem("refused"),
+            RedisAnswer::CommandRejected | RedisAnswer::HasObstacle => Self::problem(AnswerId::Refused),
             RedisAnswer::NeedsKeys => Self::NEEDS_KEYS,
             RedisAnswer::NoKeys => Self::NO_KEYS,
-            RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good("one-slot"),
-            RedisAnswer::GuessedGroups => Self::undecided("one-slot"),
-            RedisAnswer::AsksForPart => Self::undecided("placed").unsigned(),
+            RedisAnswer::PatternsShareSlot | RedisAnswer::GroupsShareSlot => Self::good(AnswerId::OneSlot),
+            RedisAnswer::GuessedGroups => Self::undecided(AnswerId::OneSlot),
+            RedisAnswer::AsksForPart => Self::undecided(AnswerId::Placed).unsigned(),
             RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven) => {
-                Self::problem("uneven-masters")
+                Self::problem(AnswerId::UnevenMasters)
             }
-            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good("placed").unsigned(),
-            RedisAnswer::LiteralKeys(Balance::Even) => Self::good("even-masters"),
-            RedisAnswer::LiteralKeys(Balance::HotTag) => Self::problem("hot-tag"),
+            RedisAnswer::LiteralKeys(Balance::TooFewKeys) => Self::good(AnswerId::Placed).unsigned(),
+            RedisAnswer::LiteralKeys(Balance::Even) => Self::good(AnswerId::EvenMasters),
+            RedisAnswer::LiteralKeys(Balance::HotTag) => Self::problem(AnswerId::HotTag),
         }
     }
 }
 
-/// The answer, with the tone of the tag or the groups if the headline is about those.
+/// The answer. Where the headline is about a few groups that are known to be together, it has their sign.
 fn with_tone_of_headline(report: &Report) -> Answer {
-    let kind = answer(report);
-    let answer = Answer::from(kind);
-    if let Some(objection) = objection(report) {
-        return match objection.flaw {
-            TagFlaw::Field => answer.mismatch_because(Reason::ChosenTag),
-            TagFlaw::Constant => Answer { is_mismatch: false, ..answer.because(Reason::ChosenTag, Tone::Problem) },
-            TagFlaw::Regroups | TagFlaw::Merges => answer.because(Reason::ChosenTag, Tone::Undecided),
-        };
-    }
-    if let Some(tagging) = few_groups(report) {
-        return match tagging.question().filter(|_| tagging.is_on) {
-            _ if tagging.shown_groups()[1] > 0 => answer.mismatch_because(Reason::SplitGroups),
-            Some(_) => answer.because(Reason::GuessedGroups, Tone::Undecided),
-            None => Answer { tone: Tone::Good, ..answer },
-        };
-    }
-    // Keys in different slots are normal, and their grouping is only a guess.
-    let is_guess =
-        matches!(kind, RedisAnswer::AsksForPart | RedisAnswer::LiteralKeys(Balance::TooFewKeys | Balance::Even))
-            && report.redis.tagging.as_ref().is_some_and(|tagging| tagging.split > 0);
-    if is_guess { answer.because(Reason::GuessedGroups, Tone::Undecided) } else { answer }
+    let are_together = few_groups(report)
+        .is_some_and(|tagging| tagging.shown_groups()[1] == 0 && !(tagging.is_on && tagging.question().is_some()));
+    let answer = Answer::from(answer(report));
+    if are_together && objection(report).is_none() { Answer { tone: Tone::Good, ..answer } } else { answer }
 }
 
 /// What speaks against the chosen tag, unless it is only a doubt beside a problem. It then gets the headline and the sign.
@@ -179,7 +164,7 @@ pub(crate) enum Balance {
     HotTag,
 }
 
-pub(crate) fn answer(Report { redis, keys, settings, observed, has_cross_slot_error, .. }: &Report) -> RedisAnswer {
+pub(crate) fn answer(Report { redis, keys, settings, observed, facts, .. }: &Report) -> RedisAnswer {
     let command = &redis.command;
     let first_rejected = command.first_rejected();
     // Only a typed script can have an undeclared key, never the example.
@@ -197,7 +182,7 @@ pub(crate) fn answer(Report { redis, keys, settings, observed, has_cross_slot_er
                 RedisAnswer::CommandsSkipped
             }
             None if command.rows.iter().any(|row| row.splits_transaction) => RedisAnswer::WatchSharesMaster,
-            None if *has_cross_slot_error && command.has_several_slots() => RedisAnswer::RunsSeparately,
+            None if facts.has_cross_slot_error && command.has_several_slots() => RedisAnswer::RunsSeparately,
             None => RedisAnswer::CommandsAccepted,
             Some(row) if row.reply_reason() == Some(ReplyReason::CrossSlot) => RedisAnswer::CommandSpansSlots,
             Some(_) => RedisAnswer::CommandRejected,

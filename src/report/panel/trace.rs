@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, Context, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable,
+    Answer, Context, Panel, PanelModel, Policy, Report, ReportUpdate, Resumable, Subject,
     mapping::{self, MappingAnswer},
     when_report_is_built,
 };
@@ -19,6 +19,7 @@ use crate::{
 pub(super) const MODEL: PanelModel = PanelModel {
     analyze,
     answer: |report| answer(report).into(),
+    subjects: |report| if slot(report).is_some() { [Subject::Keys].into() } else { mapping::subjects(report) },
     dependencies,
     offered_fixes: mapping::offered_fixes,
     yields_to_records: |report| slot(report).is_none() && report.verdict.is_overruled(),

@@ -89,7 +89,8 @@ impl Report {
             group.members.push(yours);
         }
         // Beside groups, a typed key would be drawn without its own.
-        let typed = self.typed.iter().copied().filter(|_| redis.tagging.as_ref().is_none_or(|tags| tags.groups == 0));
+        let typed =
+            self.facts.typed.iter().copied().filter(|_| redis.tagging.as_ref().is_none_or(|tags| tags.groups == 0));
         for id in typed.take(SMALL_LIST as usize).chain(pin) {
             let Some(row) = redis.rows.iter().chain(&redis.example).find(|row| row.id == id) else { continue };
             // A Redis key that is also an id's name is drawn as that.

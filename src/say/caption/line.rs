@@ -29,7 +29,7 @@ pub(super) fn result(voice: &Voice) -> Text {
     let has_condition = voice.is_conditional && is_editable(voice) && !conditional::conditions(voice).is_empty();
     let line = match voice.panel {
         // The headline states the condition or the reservation.
-        _ if has_condition || voice.report.leading_reason(voice.panel).is_some() => None,
+        _ if has_condition || voice.report.leading_concern(voice.panel).is_some() => None,
         Panel::Mapping => mapping(voice),
         Panel::Load => load(voice),
         Panel::Redis => counts::overloaded_result(voice).or_else(|| redis(voice)),

@@ -90,7 +90,7 @@ fn small_print(voice: &Voice) -> Text {
     Details::of(voice, diagnosis, &lead(diagnosis, voice.panel)).small_print
 }
 
-fn headline_of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Text {
+pub(in crate::say) fn headline_of(voice: &Voice, diagnosis: &Diagnosis, finding: &Finding) -> Text {
     if let Some(keys) = several_hot_keys(voice, finding) {
         let topic = labels::topic(voice, finding.topic.as_ref().unwrap_or(&diagnosis.topic));
         return voice.message_with("observed.hot-keys", &values![keys = key_names::brief(voice, &keys), topic = topic]);

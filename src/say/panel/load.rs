@@ -12,6 +12,7 @@ use super::{PanelText, partial_sample};
 use crate::{
     report::{
         Overall, Reason,
+        concern::Concern,
         kind::SkewKind,
         load::{advice::SkewAdvice, hot::Tone},
     },
@@ -60,7 +61,8 @@ pub(super) const TEXT: PanelText = PanelText {
 fn fixes(voice: &Voice) -> Vec<SaidFix> {
     if voice.report.answer.is_problem() {
         empty_key::fix(voice).into_iter().chain(fix::offered(voice)).collect()
-    } else if let Some(Reason::MostlyKeyless(topic)) = voice.report.leading_reason(Panel::Load)
+    } else if let Some(Concern { reason: Reason::MostlyKeyless, topic: Some(topic), .. }) =
+        voice.report.leading_concern(Panel::Load)
         && clustered_null_keys(voice, topic).is_some()
     {
         Vec::from([partial_sample::offsets(voice, voice.report.settings.topic(topic))])

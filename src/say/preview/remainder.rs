@@ -35,7 +35,8 @@ pub(super) fn describe(preview: &Preview) -> Text {
         let introduction = after.message_with(id, &values![topic = after.topic_name(hotter)]);
         Text::join([introduction, (headline_text(after).headline)(after).lead])
     });
-    let further = after.report.problem(after.panel).filter(|_| remaining.is_none());
+    let further =
+        after.report.leading_concern(after.panel).filter(|first| first.effect.is_problem() && remaining.is_none());
     let further = further.map(|_| introduce("preview.remains", reservation::headline(after).lead));
     Text::join(remaining.into_iter().chain(further).chain(caused))
 }

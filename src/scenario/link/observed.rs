@@ -186,6 +186,12 @@ impl<'a> Parser<'a> {
 }
 
 impl Scenario {
+    /// Whether some cluster output is about Redis while the question is about Kafka, or the reverse.
+    #[doc(hidden)]
+    pub fn has_unrelated_output(&self) -> bool {
+        self.observed.sources.iter().any(|source| source.kind.is_kafka() == (self.view.panel == Panel::Redis))
+    }
+
     /// The context of a diagnosis that uses no keys.
     pub(crate) fn observed_context(&self) -> Context<'static> {
         Context { cluster: self.redis.cluster(), has_layout: self.redis.layout.is_some(), ..Context::default() }

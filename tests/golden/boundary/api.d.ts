@@ -230,9 +230,9 @@ export interface AlignmentReport {
 }
 
 export interface Answer {
-    id: string;
+    id: AnswerId;
     tone: Tone;
-    reason: string | null;
+    reason: Reason | null;
 }
 
 export interface AssignorName {
@@ -1322,7 +1322,7 @@ export interface SaidTopic {
 }
 
 export interface SaidVerdict {
-    id: string;
+    id: AnswerId;
     tone: Tone;
     lights: SaidLight[];
     fixes: SaidFix[];
@@ -1622,6 +1622,8 @@ export interface YourKey {
     sameSlot: boolean | null;
 }
 
+export type AnswerId = "no-keys" | "missing-value" | "assumed-value" | "missing-data" | "partial-sample" | "placed" | "not-computed" | "not-joined" | "not-needed" | "aligned" | "parted-consumers" | "aligned-by-luck" | "key-differs" | "bytes-differ" | "hash-differs" | "topics-differ" | "undecided" | "too-few-keys" | "drawn-load" | "small-sample" | "one-partition-sample" | "pairs-together" | "hot-member" | "even-partitions" | "uneven-partitions" | "pairs-shared" | "members-share" | "keys-stay" | "keys-move" | "keep-count" | "increase-count" | "create-topic" | "no-count" | "even-spread" | "no-lag" | "lag-drains" | "lag-stays" | "lag-grows" | "no-model" | "written-alike" | "written-apart" | "identified" | "split-keys" | "mixed-keys" | "earlier-count" | "no-rule" | "nothing-seen" | "one-slot" | "answered" | "undeclared-key" | "refused" | "lookups-hit" | "lookups-hit-by-luck" | "lookups-miss" | "order-kept" | "order-by-luck" | "stale-value" | "no-growth" | "count-differs" | "count-unknown" | "counts-equal" | "internal-topic" | "changelog-count" | "rebalancing" | "no-consumers" | "manual-assignment" | "unassigned" | "share-group" | "stuck" | "still-offset" | "open-transaction" | "never-committed" | "lag-of-one" | "expired" | "several-writers" | "sampled-client" | "hot-key" | "null-keys" | "empty-keys" | "few-keys" | "many-keys" | "compacted-sample" | "sticky-batches" | "hot-partition" | "one-partition" | "alternating" | "empty-partitions" | "starved-partitions" | "added-later" | "uneven-batches" | "few-records" | "partial-table" | "single-partition" | "start-offsets" | "even-load" | "mild-skew" | "idle-members" | "idle-by-assignor" | "range-limit" | "unbalanced" | "no-assignment" | "balance-undecided" | "even-members" | "slow-consumer" | "hot-lag" | "uneven-share" | "group-behind" | "catching-up" | "lag-undecided" | "keeps-up" | "partition-lag" | "little-lag" | "silent-join" | "pairs-parted" | "healthy-unless-joined" | "ignores-keys" | "partitioner" | "consumer-config" | "config" | "one-topic" | "no-counts-equal" | "some-counts-equal" | "master-down" | "slots-uncovered" | "open-slots" | "empty-master" | "failed-node" | "slots-repaired" | "cluster-ok" | "crossslot" | "command-failed" | "moved" | "ask" | "tryagain" | "clusterdown" | "non-local-key" | "other-database" | "piped-keys" | "redirect-loop" | "nodes-disagree" | "big-key" | "no-big-key" | "hot-redis-key" | "no-hot-key" | "hot-tag" | "little-traffic" | "big-tag" | "no-big-tag" | "hot-slot" | "even-slots" | "little-data" | "uneven-masters" | "uneven-slots" | "uneven-keys" | "uneven-memory" | "uneven-traffic" | "full-master" | "even-masters" | "layout" | "rejected-commands" | "none-rejected" | "rebalance-plan" | "no-rebalance" | "healthy" | "needs-keys" | "needs-counts" | "needs-group" | "needs-redis";
+
 export type Block = { text: Text } | { list: Text[] } | { code: string } | { bars: ShareBar[] };
 
 export type CauseKind = "client" | "format" | "count";
@@ -1671,6 +1673,8 @@ export type PlanAction = "no-count" | "keep-count" | "increase-count" | "create-
 export type PlanReason = "best" | "lucky" | "expected" | "headroom" | "joined" | "small-gain" | "small-sample" | "even-spread" | "share-group";
 
 export type Reading = "patterns" | "literal" | "auto";
+
+export type Reason = "assumed-count" | "missing-keys" | "damaged-keys" | "over-capacity" | "not-co-partitioned" | "null-keys" | "observed-break" | "colliding-name" | "cross-slot-traffic" | "topics-differ" | "chosen-tag" | "split-groups" | "guessed-groups" | "other-group" | "assumed-order" | "not-needed" | "not-replayed" | "salted-lookup" | "skipped-keys" | "rejected-rows" | "keyed-by-time" | "mostly-keyless" | "uneven-partitions" | "uneven-consumers" | "doubled-partitions" | "unchecked-topic" | "uncounted-records" | "by-chance" | "salted-join" | "unordered-table" | "split-elsewhere" | "missing-assignor" | "other-default" | "observed-problem" | "assumed-group" | "no-headroom" | "spare-consumers" | "one-topic" | "other-hot-keys" | "no-timeout" | "one-slot-for-all-ids" | "higher-count" | "assumed-value" | "step";
 
 export type Regression = "key" | "matches" | "skipped" | "load-a" | "load-b" | "consumers" | "idle" | "consumer-load" | "master";
 

@@ -126,7 +126,7 @@ fn every_limit_is_reported() {
 #[test]
 fn the_client_is_assumed_until_a_partitioner_is_stated() {
     let [default, unread, stated] =
-        ["", "partitioner.class a.B", "partitioner.class=null"].map(|line| fields(&format!("{JAVA}\n{line}")));
+        ["", "producer.setPartition(3)", "partitioner.class=null"].map(|line| fields(&format!("{JAVA}\n{line}")));
     for (first, second, is_assumed) in [(&default, &unread, true), (&unread, &default, true), (&unread, &stated, false)]
     {
         let report = open(&format!("v1:{first}&{second}"));

@@ -59,7 +59,7 @@ impl Cluster {
     }
 
     fn answer(&self) -> &'static str {
-        report(&self.scenario(), Vec::new()).answer.id
+        report(&self.scenario(), Vec::new()).answer.id.id()
     }
 
     fn text(&self) -> String {
@@ -97,7 +97,7 @@ fn typed_keys_blame_a_tag_only_if_it_stands_out() {
         let link = format!("v1:panel=redis&redis.keys=literal&rows={}", keys.collect::<Vec<_>>().join(";"));
         let (scenario, issues) = link::read(&link, None);
         let report = report(&scenario, issues);
-        (report.answer.id, text(&report).contains("Several hash tags"))
+        (report.answer.id.id(), text(&report).contains("Several hash tags"))
     };
     assert_eq!(said(&["b", "f", "j", "n", "a", "c"].map(|tag| (tag, 47))), ("uneven-masters", true));
     assert_eq!(said(&[("b", 180), ("f", 8), ("a", 47), ("c", 47)]), ("hot-tag", false));

@@ -22,7 +22,7 @@ fn answer(assignments: &[&[usize]], committed: [u64; 2]) -> &'static str {
     });
     let group = Group { name: "billing".into(), members: Some(members.collect()), ..Group::default() };
     let topic = survey::Topic::new(offsets, &[(&b"a"[..], 0), (b"b", 1)].into_iter().collect());
-    report(&survey::scenario(&[&topic], Some(&group), "panel=consumers"), Vec::new()).answer.id
+    report(&survey::scenario(&[&topic], Some(&group), "panel=consumers"), Vec::new()).answer.id.id()
 }
 
 #[test]

@@ -116,7 +116,7 @@ fn a_constant_and_a_field_are_hot_tags_whose_counts_of_groups_stay() {
         let link = click(&keys, part);
         let report = evaluate(&link);
         let tagging = report.redis.tagging.as_ref().unwrap();
-        assert_eq!((colour(&link), report.answer.id, tagging.groups, tagging.split), ("orange", "hot-tag", 1, 0));
+        assert_eq!((colour(&link), report.answer.id.id(), tagging.groups, tagging.split), ("orange", "hot-tag", 1, 0));
         assert!(text(&report).contains(expected), "{}", text(&report));
     }
 }

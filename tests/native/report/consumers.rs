@@ -142,7 +142,7 @@ fn what_mends_parted_consumers_is_of_the_same_client() {
 /// What is answered, with the assignor that would mend it.
 fn answered(text: &str) -> (&'static str, Option<&'static str>) {
     let report = read(&format!("{text}&panel=consumers"), None);
-    (report.answer.id, report.verdict.fixes.iter().find_map(|fix| fix.assignor).map(Assignor::id))
+    (report.answer.id.id(), report.verdict.fixes.iter().find_map(|fix| fix.assignor).map(Assignor::id))
 }
 
 #[test]

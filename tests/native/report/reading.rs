@@ -157,13 +157,13 @@ fn the_keys_of_a_command_are_as_typed() {
 #[test]
 fn a_command_about_other_keys_is_no_what_if() {
     let report = auto(&["ann", "bob"], "redis.tags=on&redis.command=MGET%20a:1%20b:1");
-    assert_eq!((report.answer.id, report.redis.tagging.unwrap().renamed), ("crossslot", 0));
+    assert_eq!((report.answer.id.id(), report.redis.tagging.unwrap().renamed), ("crossslot", 0));
 }
 
 #[test]
 fn a_command_that_needs_another_tag_overrides_an_id() {
     let report = auto(&["ann", "bob"], "redis.tags=on&redis.command=RENAME%20user:ann%20user:bob");
-    assert_eq!(report.answer.id, "answered");
+    assert_eq!(report.answer.id.id(), "answered");
     assert_eq!(report.redis.rows[0].keys[0].slot, report.redis.rows[1].keys[0].slot);
 }
 
@@ -187,7 +187,7 @@ fn the_headline_counts_the_pairs_or_groups() {
     ] {
         let report = auto(&keys.split(' ').collect::<Vec<_>>(), fields);
         assert!(text(&report).contains(expected), "{}", text(&report));
-        assert_eq!(report.answer.id, answer, "{keys} {fields}");
+        assert_eq!(report.answer.id.id(), answer, "{keys} {fields}");
     }
 }
 
@@ -201,7 +201,7 @@ fn the_pairs_of_many_ids_are_certain_and_computed_in_slices() {
         (report.redis.keys_in_one_slot, report.redis.together_plain, report.redis.input_keys),
         (5_000, 0, 5_000)
     );
-    assert_json_eq!((report.answer.id, report.answer.tone), ("one-slot", "on"));
+    assert_json_eq!((report.answer.id.id(), report.answer.tone), ("one-slot", "on"));
 }
 
 #[test]

@@ -241,7 +241,7 @@ fn a_fix_replays_the_same_records_at_the_same_step() {
     for fix in Voice::new(&report, &Words::of(Lang::En)).verdict().fixes {
         let fixed = apply(&open(&format!("{}&{}", report.link, before.place)), &fix.set);
         let after = fixed.records.as_deref().unwrap();
-        assert_eq!((keys(after), after.step, fixed.answer.id), (keys(&before), before.step, "lookups-hit"));
+        assert_eq!((keys(after), after.step, fixed.answer.id.id()), (keys(&before), before.step, "lookups-hit"));
     }
 }
 

@@ -50,7 +50,7 @@ fn every_panel_weights_the_sample_and_its_link_keeps_the_input() {
         assert_eq!((again.link, again.load.a), (weighted.link, weighted.load.a));
     }
     let consumers = with(OFFSETS, [200; 4], "consumers");
-    assert_eq!(consumers.answer.id, "hot-member");
+    assert_eq!(consumers.answer.id.id(), "hot-member");
     assert!(caveats(&consumers).contains("weighted by each partition’s end offset"));
 }
 
@@ -79,7 +79,7 @@ fn a_biased_sample_asks_only_for_what_is_missing() {
         ] {
             let report = with(offsets, records, panel);
             assert_eq!(
-                (report.answer.id, steps(&report)),
+                (report.answer.id.id(), steps(&report)),
                 ("partial-sample", vec![step.into()]),
                 "{panel} {records:?}"
             );
@@ -90,6 +90,6 @@ fn a_biased_sample_asks_only_for_what_is_missing() {
 #[test]
 fn idle_consumers_need_no_offsets() {
     let report = with("", [200; 4], "consumers&members=6");
-    assert_eq!(report.answer.id, "idle-members");
+    assert_eq!(report.answer.id.id(), "idle-members");
     assert!(caveats(&report).contains("not the traffic"));
 }

@@ -60,7 +60,7 @@ fn the_shared_id_is_tagged_in_keys_of_any_shape() {
     ] {
         let report = own(keys, "redis.tags=on");
         assert_eq!(names(&report).join(";"), tagged);
-        assert_eq!((report.answer.id, tagging(&report).split), ("one-slot", 0), "{keys}");
+        assert_eq!((report.answer.id.id(), tagging(&report).split), ("one-slot", 0), "{keys}");
         assert_eq!(names(&own(keys, "redis.tags=off")).join(";"), keys);
     }
     let by_position = own("cart:17;user:17;config", "redis.tags=on&redis.part=2");
@@ -71,7 +71,7 @@ fn the_shared_id_is_tagged_in_keys_of_any_shape() {
 fn a_guessed_grouping_is_no_problem_until_a_part_is_picked() {
     let answers =
         ["", "redis.part=id", "redis.tags=on", "redis.tags=on&redis.part=2"].map(|fields| own(&shop(5), fields));
-    assert_eq!(answers.each_ref().map(|report| report.answer.id), ["placed", "crossslot", "one-slot", "hot-tag"]);
+    assert_eq!(answers.each_ref().map(|report| report.answer.id.id()), ["placed", "crossslot", "one-slot", "hot-tag"]);
     assert!(text(&answers[0]).contains("one MGET of them would fail"));
     assert!(text(&answers[3]).starts_with("The tag {eu} would put 12 of 15 keys in one slot."));
     let parts: Vec<_> = tagging(&answers[0]).parts.iter().map(|part| (&*part.id, &*part.text)).collect();
@@ -85,7 +85,7 @@ fn switching_off_removes_existing_tags_unless_a_name_is_taken() {
     assert!(tagging(&own(keys, "")).is_on);
     let off = own(keys, "redis.tags=off");
     assert_eq!(names(&off), ["{user:1}:cart", "user:1:name", "user:1:cart"]);
-    assert_eq!((off.answer.id, tagging(&off).collisions), ("crossslot", 1));
+    assert_eq!((off.answer.id.id(), tagging(&off).collisions), ("crossslot", 1));
 }
 
 #[test]
@@ -103,9 +103,9 @@ fn the_field_for_patterns_still_leaves_literal_keys_alone() {
 #[test]
 fn a_command_is_answered_for_the_new_names_and_keeps_its_text() {
     let command = "redis.command=PING%0A%0AMSET%20cart:17%20v:1%20user:17%20v:2";
-    assert_eq!(own("", command).answer.id, "crossslot");
+    assert_eq!(own("", command).answer.id.id(), "crossslot");
     let tagged = own("", &format!("{command}&redis.tags=on"));
-    assert_eq!((tagged.answer.id, tagged.redis.command.rows[1].line), ("answered", 3));
+    assert_eq!((tagged.answer.id.id(), tagged.redis.command.rows[1].line), ("answered", 3));
     assert_eq!(tagged.redis.command.text, "PING\n\nMSET cart:17 v:1 user:17 v:2");
     assert!(text(&tagged).starts_with("If the keys are renamed, "));
 }
@@ -150,7 +150,10 @@ fn own_keys_without_patterns_are_drawn_with_the_assumed_default_ones() {
     let report = own("BBCA", "redis.keys=patterns");
     assert_eq!(report.redis.rows[0].keys.iter().map(|key| key.slot).collect::<Vec<_>>(), [9301, 7647]);
     assert!(text(&report).starts_with("Assuming keys like market:<key> and notif:<key>, "));
-    assert_eq!((report.answer.id, Voice::new(&report, &Words::of(Lang::En)).all().charts.len()), ("assumed-value", 1));
+    assert_eq!(
+        (report.answer.id.id(), Voice::new(&report, &Words::of(Lang::En)).all().charts.len()),
+        ("assumed-value", 1)
+    );
 }
 
 #[test]
@@ -178,11 +181,11 @@ fn up_to_twelve_unweighted_keys_are_hot_only_by_a_chosen_tag() {
     for masters in [3, 16] {
         assert_eq!([2, 12, 13].map(|count| answer(&keys(count), masters)), ["hot-tag"; 3]);
         let typed = own(&keys(12).replace("shop", "{shop}"), &format!("masters={masters}"));
-        assert_eq!(typed.answer.id, "placed");
+        assert_eq!(typed.answer.id.id(), "placed");
     }
     assert_eq!(answer(&(keys(2) + ",50"), 3), "hot-tag");
     let constant = "redis.keys=patterns&redis.a={app}:a:<key>&redis.b={app}:b:<key>";
-    assert_eq!(["1;2;3", "1;2;3;4;5;6;7"].map(|ids| own(ids, constant).answer.id), ["one-slot", "uneven-masters"]);
+    assert_eq!(["1;2;3", "1;2;3;4;5;6;7"].map(|ids| own(ids, constant).answer.id.id()), ["one-slot", "uneven-masters"]);
 }
 
 #[test]

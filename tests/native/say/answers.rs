@@ -19,7 +19,7 @@ fn answers(lang: Lang) -> String {
         let report = report(&scenario, issues);
         let voice = Voice::new(&report, &words);
         let (sentence, verdict) = (voice.sentence(), voice.verdict());
-        assert_eq!((verdict.id, verdict.tone), (report.answer.id, report.answer.tone));
+        assert_eq!((verdict.id, verdict.tone), (report.answer.id.id(), report.answer.tone));
         let question = words.text(&format!("question.{}", preset.id));
         writeln!(out, "{question}\n  {}", sentence.lead.plain()).unwrap();
         writeln!(out, "  {}", Text::join([sentence.counts, sentence.rest]).plain()).unwrap();
@@ -62,7 +62,7 @@ fn trouble_in_the_open_panel_is_never_called_well() {
         ("v1:panel=trace", "count-differs"),
     ] {
         let (scenario, issues) = link::read(link, None);
-        assert_eq!(report(&scenario, issues).answer.id, id, "{link}");
+        assert_eq!(report(&scenario, issues).answer.id.id(), id, "{link}");
     }
 }
 

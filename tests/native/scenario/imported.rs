@@ -27,7 +27,7 @@ fn every_panel_asks_for_withheld_data() {
     for panel in Panel::ALL {
         let link = without_imported(&format!("v1:a=12&panel={}&rows=k1;k2&imported=keys", panel.id()));
         let report = read(&link, None);
-        assert_eq!((report.answer.id, report.settings.a.partitions), ("missing-data", 12), "{link}");
+        assert_eq!((report.answer.id.id(), report.settings.a.partitions), ("missing-data", 12), "{link}");
         assert!(report.issues.is_empty() && report.link.contains("imported=withheld"), "{link}");
         let words = Words::of(Lang::En);
         let voice = Voice::new(&report, &words);

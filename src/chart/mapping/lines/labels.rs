@@ -76,7 +76,7 @@ fn choose(key_lines: &[Line], side: Side, room: usize) -> Vec<usize> {
 
 /// The ids of the keys that are named in any case: the newest typed ones, the why strip's, and the hottest.
 pub(super) fn notable_keys(report: &Report, states: &States) -> Vec<u32> {
-    let typed = report.typed.iter().copied().take(if report.mapping.names_keys { MAX_PILLS } else { 0 });
+    let typed = report.facts.typed.iter().copied().take(if report.mapping.names_keys { MAX_PILLS } else { 0 });
     let followed = states.followed_keys().into_iter().map(|marked| marked.key.id);
     let hot = report.load.hotter_topic().map_or(&[][..], |topic| report.colored_keys(topic));
     let mut ids = Vec::new();
@@ -146,7 +146,7 @@ fn place_pills(
         let pill = |side| marked.pill(side, right - left);
         let is_missing = |&side: &Side| line.label(side).is_none() && line.partitions[side].is_some();
         let fits_twice = lanes.has_names == [true; 2] && 2.0 * pill(Side::A).width() <= right - left;
-        if fits_twice && report.typed.first() == Some(&line.key.id) {
+        if fits_twice && report.facts.typed.first() == Some(&line.key.id) {
             for side in Side::BOTH.into_iter().filter(is_missing) {
                 let pill = pill(side);
                 let x = side.select(left, right) + side.inward() * pill.width() / 2.0;

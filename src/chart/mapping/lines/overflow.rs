@@ -26,7 +26,7 @@ impl Overflow {
     /// Labels the newest typed key, one match, and then the heaviest. A row's first label seems to name its level line.
     pub fn name_keys(&mut self, lanes: &mut Lanes, report: &Report, key_lines: &mut [Line]) {
         let level = self.unnamed.iter().copied().filter(|&index| key_lines[index].is_match()).min();
-        let is_newest = |index: usize| Some(&key_lines[index].key.id) == report.typed.first();
+        let is_newest = |index: usize| Some(&key_lines[index].key.id) == report.facts.typed.first();
         self.unnamed.order_by_key(|&index| (!is_newest(index), Some(index) != level, index));
         let labels = self.unnamed.iter().map_while(|&index| key_lines[index].names[self.side].as_deref());
         // Each with a space.

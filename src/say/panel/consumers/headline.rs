@@ -84,7 +84,7 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let idle = if answer == ConsumersAnswer::IdleConsumers { Text::default() } else { idle_consumers(voice) };
     let order =
         if voice.report.settings.is_joined() { co_location_caveat(voice) } else { random_topic_order_caveat(voice) };
-    let is_even = voice.report.has_only_settings() && voice.report.group_doubts.utilization.is_some();
+    let is_even = voice.report.has_only_settings() && voice.report.facts.group_doubts.utilization.is_some();
     let spread = if is_even { voice.message("own.group.evenSpread") } else { Text::default() };
     headline::with_exclusions(voice, Text::join([of_topics, idle, order, spread]))
 }

@@ -69,7 +69,7 @@ pub(super) fn sentence(voice: &Voice) -> Sentence {
         None => sentence,
     };
     // A key that is typed into an example is pinned without a click, which must not hide the cause.
-    let Report { typed, settings, .. } = voice.report;
+    let (typed, settings) = (&voice.report.facts.typed, &voice.report.settings);
     if !settings.is_own && settings.pin.is_some() && typed.first() == settings.pin.as_ref() {
         return sentence.with_settings(fields::partition_counts(voice));
     }

@@ -62,7 +62,7 @@ pub(super) fn option_text(messages: &PlanMessages, option: &PlanOption) -> Optio
         consumers = consumers_phrase(messages.voice, option.consumers),
     ];
     let say = |id| messages.say_with(id, &values);
-    let larger = voice.report.group_with_headroom.as_ref().filter(|_| option.id == OptionKind::MoreConsumers);
+    let larger = voice.report.facts.group_with_headroom.as_ref().filter(|_| option.id == OptionKind::MoreConsumers);
     let headroom = larger.map(|larger| {
         let values = values![
             share = voice.percent(option.share / messages.plan.limit),

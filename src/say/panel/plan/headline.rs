@@ -121,8 +121,8 @@ pub(super) fn caveat(voice: &Voice) -> Text {
     let plan = messages.plan;
     let recommends = plan.has_recommendation();
     let worsens = plan.current.is_some_and(|current| current.share < plan.recommended.share);
-    let reservation = voice.report.leading_reason(voice.panel);
-    let is_in_headline = matches!(reservation, Some(Reason::SpareConsumers(..)));
+    let reservation = voice.leading_reason();
+    let is_in_headline = matches!(reservation, Some(Reason::SpareConsumers));
     let leaves_idle = plan.recommended.consumers > plan.recommended.count && !is_in_headline;
     let limits = messages.caveat(&[
         (recommends && leaves_idle && plan.reason != PlanReason::ShareGroup, "plan.idle"),

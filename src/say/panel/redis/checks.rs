@@ -134,7 +134,7 @@ fn same_master(voice: &Voice, keys: &[RedisKey]) -> SaidLight {
 /// Whether every command is accepted by the master that receives it; `None` without commands.
 fn commands_accepted(voice: &Voice) -> Option<SaidLight> {
     let commands = &voice.report.redis.command;
-    if commands.rows.is_empty() || voice.report.leading_reason(voice.panel) == Some(crate::report::Reason::NoTimeout) {
+    if commands.rows.is_empty() || voice.leading_reason() == Some(crate::report::Reason::NoTimeout) {
         return None;
     }
     let first_rejected = commands.first_rejected();

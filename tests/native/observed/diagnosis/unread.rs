@@ -9,7 +9,7 @@ use super::{paste, said};
 
 fn answer(text: &str) -> (&'static str, &'static str) {
     let answer = paste(&[text], "").answer;
-    (answer.id, answer.tone.id())
+    (answer.id.id(), answer.tone.id())
 }
 
 #[test]

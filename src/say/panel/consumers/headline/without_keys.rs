@@ -34,7 +34,7 @@ fn partitions_each(voice: &Voice) -> Text {
 fn why_unequal(voice: &Voice) -> Text {
     let group = &voice.report.consumers;
     let [fewest, most] = group.partitions_each;
-    let utilization = voice.report.group_doubts.utilization;
+    let utilization = voice.report.facts.group_doubts.utilization;
     match most - fewest {
         0 | 1 if utilization.is_some() => {
             voice.message_with("own.group.utilization", &values![share = voice.percent(utilization)])
