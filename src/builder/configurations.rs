@@ -63,11 +63,13 @@ impl Builder {
     #[doc(hidden)]
     pub fn add_configurations(&mut self, configurations: &[String], accepts_partitioner: bool) -> Configured {
         let mut out = Configured::default();
-        for (position, fields) in configurations.iter().enumerate() {
-            let configuration = Configuration(link::read(fields, None).0.observed.sources.clone());
+        let read = |fields: &String| Configuration(link::read(fields, None).0.observed.sources.clone());
+        let all: Vec<_> = configurations.iter().map(read).collect();
+        let producers = all.iter().filter(|configuration| !configuration.is_only_for_consumers()).count();
+        for (position, (configuration, fields)) in all.iter().zip(configurations).enumerate() {
             let topic = TopicId::new(out.topics).filter(|_| !configuration.is_only_for_consumers());
-            // The diagnosis describes one producer.
-            if topic.is_none_or(|topic| topic == TopicId::A) {
+            // The diagnosis can describe only one producer.
+            if configuration.is_only_for_consumers() || producers == 1 {
                 self.add_output(fields);
             } else if let Some(assignor) = configuration.get(Field::Assignor) {
                 let mut source = Source::new(SourceKind::Config);
@@ -75,8 +77,8 @@ impl Builder {
                 self.add_output(&format!("observed.add={}", Source::write(&[source])));
             }
             let unused = [
-                topic.and_then(|topic| self.configure_client(topic, &configuration, accepts_partitioner)),
-                topic.and_then(|topic| self.configure_format(topic, &configuration)),
+                topic.and_then(|topic| self.configure_client(topic, configuration, accepts_partitioner)),
+                topic.and_then(|topic| self.configure_format(topic, configuration)),
                 (configuration.has_any(&[Note::CustomAssignor]) && !self.is_set("assignor"))
                     .then_some(Unused::Assignor),
                 configuration.has_any(&[Note::SeveralClients]).then_some(Unused::EarlierValues),

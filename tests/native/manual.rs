@@ -88,7 +88,7 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("Lines read from a list of Redis commands", "src/input/redis/commands.rs", "MAX_TYPED_LINES"),
     ("Redis commands evaluated", "src/redis/lookup.rs", "MAX_COMMANDS"),
     ("Bytes of a pasted script that spans lines", "src/input/redis/commands.rs", "MAX_SCRIPT_BYTES"),
-    ("Characters of all cluster output in a link", "src/scenario/link/observed.rs", "MAX_LENGTH"),
+    ("Characters of one cluster output, as a link stores it", "src/input/limit.rs", "MAX_LENGTH"),
     ("Client configuration, and the full names of its nested settings", "src/input/config/settings.rs", "MAX_BYTES"),
     (
         "Bytes of one value in it; a longer partitioner counts as custom",

@@ -54,12 +54,10 @@ fn select_question(request: &mut Request, files: &Files, checks: Checks) {
         request.set_default("panel", Panel::Load.id());
     }
     // Cluster output alone says little about a join. Together with the settings, it decides it.
-    let asks_about_join = is_aligned || request.is_question || files.configured_topics > 1;
-    if asks_about_join
-        && files.has_cluster_output
-        && !files.has_keys()
-        && request.builder.settings().view.panel == Panel::Mapping
-    {
+    let settings = request.builder.settings();
+    let asks_about_join =
+        settings.view.panel == Panel::Mapping && (is_aligned || request.is_question || files.configured_topics > 1);
+    if asks_about_join && !settings.observed.is_empty() && !files.has_keys() {
         request.set_default("observed.view", "computed");
     }
 }

@@ -113,7 +113,9 @@ impl Files {
         }
         builder.infer();
         let topics = files.count.max(configured.topics);
-        if topics > builder.settings().topic_count() {
+        // Output without topics reduces the example to one, but not the user's own scenario.
+        let set = builder.is_set("topics").then(|| builder.without_output().settings().topic_count());
+        if topics > builder.settings().topic_count().max(set.unwrap_or(0)) {
             return Err(words.with("cli.tooManyFiles", &[("n", &topics.to_string())], 1).into());
         }
         // Files of records without any setting ask who wrote them.

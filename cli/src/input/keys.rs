@@ -74,6 +74,10 @@ pub fn read(
         return Err(words.text("cli.allRowsRejected").into());
     }
 
+    // A failed export leaves an empty file. Without a command, a script's own empty stdin is read too.
+    if table.rows_read == 0 && request.is_checked && (request.is_question || *source != Source::Stdin) {
+        warnings.add(Kind::PartialInput, &source.about(words.text("cli.noRows")), None);
+    }
     if shape.is_weight_guessed() {
         terminal::note(&source.about(words.text("cli.guessedWeight")));
     }

@@ -192,6 +192,15 @@ fn configuration_files_are_one_per_topic() {
         let ended = finish(command(&args).current_dir(folder.path()), None);
         assert_eq!(ended.status, status, "{files}: {}", ended.said);
     }
+    for (args, headline) in [
+        ("java java --a 12 --b 8", "12 vs 8 partitions break the join"),
+        ("java java --a 12 --b 12", "The topics are co-partitioned."),
+        ("java java", "How many partitions"),
+        ("java java group", "How many partitions"),
+    ] {
+        let ended = finish(command(args).current_dir(folder.path()), None);
+        assert!(ended.out.starts_with(headline), "{args}: {} {}", ended.out, ended.said);
+    }
 }
 
 /// A description of a group whose consumers have one partition each, with these end offsets and lags.
@@ -225,11 +234,17 @@ fn cluster_output_passes_only_if_all_of_it_does() {
         ("--expect ok", reset.clone() + &calm, 0, ""),
         ("--expect ok", calm + &reset, 2, "order of the snapshots"),
         ("--expect ok", (0..501).map(|id| group(&format!("g{id}"), &[(90_000, 40); 3])).collect(), 2, "partial-input"),
-        ("--expect ok --consumers 5", group("billing", &[(90_000, 40); 3]), 2, "members=5, but the input shows 3"),
+        (
+            "--expect ok --consumers 5",
+            group("billing", &[(90_000, 40); 3]),
+            2,
+            "members is given as 5, but the input shows 3",
+        ),
         ("join x:2 y:2 --client java --expect aligned --keys", assigned([1, 2, 1, 2]), 0, ""),
         ("join x:2 y:2 --client java --expect aligned --keys", assigned([1, 2, 2, 1]), 1, "shows that the join fails"),
         ("join y:1 x:1:java --expect aligned --keys", "x:0:5\ny:0:5\n".into(), 2, "Add y:1:CLIENT"),
         ("join 3 3 --client java --expect aligned --keys", recording(r#""GET" "a""#), 2, "either Kafka or Redis"),
+        ("join 3 3 --client java --expect aligned --keys", String::new(), 2, "has no rows"),
         ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:2:9002\n".into(), 0, ""),
         ("load t:4 --max-skew 1.2 --accept contradiction", "t:0:9000\nt:1:9001\nt:2:9002\n".into(), 2, "omits some"),
         ("--max-skew 1.2", "t:0:9000\nt:1:9001\nt:3:9002\n".into(), 2, "omits some partitions"),
