@@ -103,7 +103,8 @@ impl Builder {
         if is_unknown && self.has_records(topic) {
             return None;
         }
-        let library = configuration.get(Field::ProducerLibrary).or(configuration.get(Field::Client));
+        let library =
+            configuration.get(Field::ProducerLibrary).or(configuration.get(Field::Client).filter(|_| !is_unknown));
         let configured = if is_unknown && accepts { library } else { configuration.get(Field::Client) };
         let unknown = (is_unknown && !accepts).then_some(Unused::Partitioner);
         let Some(configured) = configured else { return unknown };

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{
-    Answer, AnswerId, Origin, Reason, Report, Subject,
+    Answer, AnswerId, Origin, Reason, Report, Subject, Tone,
     assumptions::Policy,
     concern::Concern,
     dependency::{self, Dependency, Need, is_decided_under},
@@ -63,7 +63,11 @@ impl Report {
     /// The assumed values that could reverse [`answer`](Self::answer), also in a scenario that is based on an example.
     #[doc(hidden)]
     pub fn deciding_values(&self) -> Vec<Setting> {
-        self.deciding(panel::dependencies_under(self, Policy::Check, self.panel()))
+        let own = self.deciding(panel::dependencies_under(self, Policy::Check, self.panel()));
+        let is_about_join =
+            self.settings.is_joined_by_key() && panel::subjects(self, self.panel()).contains(&Subject::Join);
+        let passes_join = is_about_join && self.answer.tone == Tone::Good && self.observations().is_none();
+        if own.is_empty() && passes_join { self.join_check().assumed } else { own }
     }
 
     fn deciding(&self, dependencies: Vec<Dependency>) -> Vec<Setting> {
@@ -191,7 +195,7 @@ impl Report {
 
     fn computed_skew(&self, topic: TopicId) -> Option<Skew> {
         let load = self.load.topic(topic);
-        let if_spread = (load.spread_weight > 0.0).then_some(1.0);
+        let if_spread = (load.spread_weight > 0.0 && !self.may_skip_partitions(topic)).then_some(1.0);
         let ratio = load.max_over_mean.or(if_spread).filter(|_| TopicId::PAIR.contains(&topic))?;
         let assumed =
             self.deciding([dependency::counts(&[topic]), dependency::routing(self, &[topic], Need::Verdict)].concat());

@@ -76,12 +76,16 @@ pub(super) fn report(
     // The Redis panel needs no keys to evaluate a command that the user typed.
     let has_redis_command = scenario.evaluates_command();
     let headline_finding = diagnosis.lead(scenario.view.panel.id());
-    // Nor do the settings need any to answer for a join, unless an error about it leaves the partition counts open.
-    let asks_about_join = cluster_output.computed
-        && scenario.view.panel == Panel::Mapping
-        && scenario.compares_topics()
-        && headline_finding.is_none_or(|finding| finding.id != FindingKind::CountUnknown);
-    let keys_can_answer = !scenario.rows.is_empty() || has_redis_command || asks_about_join;
+    // Nor do the settings need any for these questions. An error without partition counts says more about a join than they do.
+    let settings_can_answer = match scenario.view.panel {
+        Panel::Mapping => {
+            scenario.compares_topics() && headline_finding.is_none_or(|finding| finding.id != FindingKind::CountUnknown)
+        }
+        Panel::Consumers | Panel::Change => headline_finding.is_none(),
+        _ => false,
+    };
+    let keys_can_answer =
+        !scenario.rows.is_empty() || has_redis_command || (cluster_output.computed && settings_can_answer);
     let output_can_answer = headline_finding.is_some_and(answers_panel);
     let user_prefers_keys = cluster_output.computed;
     let has_input_table = !scenario.data.is_empty();

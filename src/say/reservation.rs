@@ -99,6 +99,9 @@ fn explain(voice: &Voice, Concern { reason, topic, count: n, .. }: Concern, plai
             (voice.message_with("reserved.unchecked.sample", &name()), plain.lead)
         }
         Reason::UncheckedTopic => (voice.message_with("reserved.unchecked", &name()), plain.lead),
+        Reason::SkippedPartitions => {
+            (voice.message("caveat.roundRobin.lead"), voice.message_with("caveat.roundRobin", &name()))
+        }
         Reason::NotCoPartitioned => (voice.message("reserved.differ"), Text::join([differences(voice), plain.lead])),
         Reason::ObservedBreak => (voice.message("reserved.break.lead"), observed_break(voice)),
         Reason::UncountedRecords => both("reserved.uncounted", "reserved.uncounted.rest"),

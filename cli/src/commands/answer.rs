@@ -53,11 +53,14 @@ fn select_question(request: &mut Request, files: &Files, checks: Checks) {
     {
         request.set_default("panel", Panel::Load.id());
     }
-    // Cluster output alone says little about a join. Together with the settings, it decides it.
+    // Cluster output alone says little about these questions. Together with the settings, it decides them.
     let settings = request.builder.settings();
-    let asks_about_join =
-        settings.view.panel == Panel::Mapping && (is_aligned || request.is_question || files.configured_topics > 1);
-    if asks_about_join && !settings.observed.is_empty() && !files.has_keys() {
+    let is_asked = match settings.view.panel {
+        Panel::Mapping => is_aligned || request.is_question || files.configured_topics > 1,
+        Panel::Consumers | Panel::Change => request.is_question,
+        _ => false,
+    };
+    if is_asked && !settings.observed.is_empty() && !files.has_keys() {
         request.set_default("observed.view", "computed");
     }
 }

@@ -116,6 +116,10 @@ fn the_exit_status_is_that_of_what_was_given() {
         ("join 12:java 12:custom 12:sarama --expect aligned --accept partitioner", None, 1, "partitioner"),
         ("consumers 12:java 12:java -n 3 --expect aligned", None, 0, "note: --expect aligned passes"),
         ("consumers 12:java 12:sarama -n 3 --joined --expect ok", None, 1, "not co-partitioned"),
+        ("load 12:java-round-robin --max-skew 1.5", Some(&even), 2, ""),
+        ("load 12:kafka-go --max-skew 1.5", Some(&even), 0, ""),
+        ("join 12 12 --client java --set assignor=roundrobin --expect ok", None, 2, "members=N"),
+        ("consumers 12 12 -n 3 --assignor range --joined --expect ok", None, 2, "12:CLIENT"),
         ("load 12:java 12:custom --max-skew 9", Some(&even), 2, "is unknown"),
         ("consumers orders:12 -n 3 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
         ("consumers orders:12 -n 5 --rate 700 --capacity 1000 --expect ok", None, 0, ""),
@@ -195,6 +199,8 @@ fn configuration_files_are_one_per_topic() {
     for (args, headline) in [
         ("java java --a 12 --b 8", "12 vs 8 partitions break the join"),
         ("java java --a 12 --b 12", "The topics are co-partitioned."),
+        ("java custom --a 12 --b 12", "The settings cannot tell"),
+        ("consumers 12 12 -n 5 --joined --keys group", "Matching partitions are on different consumers"),
         ("java java", "How many partitions"),
         ("java java group", "How many partitions"),
     ] {

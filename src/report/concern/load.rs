@@ -4,6 +4,7 @@ use super::{Case, Concern, Effect, Reason, Subject};
 use crate::{
     judge::balance::{HOT, is_somewhat_uneven},
     observed::diagnose::FindingPanel,
+    partitioner::catalog::facts::{Quirk, quirks},
     report::{AnswerId, Overall, Report, TopicRow, load::KeyCandidate},
     scenario::TopicId,
 };
@@ -29,6 +30,10 @@ pub(super) fn uneven_partitions(case: &Case) -> Option<Concern> {
     }
     let is_uneven = |topic: &TopicId| case.load.topic(*topic).reservation() == Some(Reason::UnevenPartitions);
     Effect::Reservation.about(case.load.hotter_topic().filter(is_uneven))
+}
+
+pub(super) fn skipped_partitions(case: &Case) -> Option<Concern> {
+    Effect::Reservation.about(case.topic_ids().find(|topic| case.may_skip_partitions(*topic)))
 }
 
 /// A load is computed for topics A and B from one list of keys, or observed for the topics in cluster output.
@@ -57,6 +62,14 @@ pub(super) fn unchecked_topic(case: &Case) -> Option<Concern> {
 }
 
 impl Report {
+    /// Whether some versions of a topic's partitioner use only every second partition.
+    ///
+    /// Source: `apache/kafka`, pull requests 11326 (the cause, in 2.4) and 17620 (the fix, backported to 3.9).
+    pub(crate) fn may_skip_partitions(&self, topic: TopicId) -> bool {
+        let topic = self.topic_summary(topic);
+        quirks(topic.client).contains(&Quirk::SkipsPartitions) && topic.partitions.is_multiple_of(2)
+    }
+
     /// The first reservation about the load that a column would give as the key.
     pub(crate) fn reservation_about_column(&self, candidate: &KeyCandidate) -> Option<Reason> {
         let load = candidate.load.all_traffic();

@@ -74,6 +74,8 @@ rules! {
     UnevenConsumers = "uneven-consumers", [Balance], group::uneven_consumers, "reserved.uneven";
     /// Some consumers have at least twice the partitions of another.
     DoubledPartitions = "doubled-partitions", [Balance], group::doubled_partitions, "reserved.uneven";
+    /// Java's round-robin partitioner skips every second partition in some versions.
+    SkippedPartitions = "skipped-partitions", [Load], load::skipped_partitions, "reserved.partly";
     /// The computed load says nothing about a topic that places its keys differently, or has other traffic.
     UncheckedTopic = "unchecked-topic", [Load, Balance, Output], load::unchecked_topic, "reserved.partly";
     /// Consumers get unequal parts of the records without a fixed partition, which their load omits.

@@ -108,6 +108,7 @@ fn a_reservation_covers_every_topic_and_every_panel_with_its_subject() {
     for (fields, reason) in [
         ("topics=3&t3=6&t3.client=java&t3.null=1&join=keyed&patterns=k-<1..900>", Reason::NullKeys),
         ("topics=3&t3=6&t3.client=java&t3.null=50&patterns=k-<1..9000>&panel=load", Reason::UncheckedTopic),
+        ("topics=1&a.client=java-round-robin&patterns=k-<1..900>&panel=load", Reason::SkippedPartitions),
         ("topics=2&a.salt=4&b.salt=4&join=keyed&members=3&panel=consumers", Reason::SaltedJoin),
     ] {
         let link = format!("v1:origin=own&assignor=range&a=6&b=6&{fields}");

@@ -70,6 +70,9 @@ fn about_pair(voice: &Voice) -> Sentence {
     }
     let has_comparable_keys = voice.report.alignment.keys > 0;
     match answer(voice.report) {
+        MappingAnswer::NotComputed if voice.report.has_only_settings() => {
+            Sentence::new(voice.message("own.join.unknown"), voice.message("own.join.unknown.rest"))
+        }
         MappingAnswer::NoKeys | MappingAnswer::NotComputed => headline::nothing_to_compare(voice),
         // `Placed` means that there is no join to judge, so the headline only says where the keys go.
         MappingAnswer::Placed if voice.report.is_single() => single_topic(voice),

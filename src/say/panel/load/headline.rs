@@ -15,7 +15,7 @@ use crate::{
         key_groups,
     },
     report::{
-        Overall, PartitionRow, Report, TopicSettings,
+        Overall, PartitionRow, Reason, Report, TopicSettings,
         evidence::Weighting,
         is_computed,
         kind::SkewKind,
@@ -158,10 +158,7 @@ fn has_record_ids(voice: &Voice, load: Overall) -> bool {
 /// No traffic has a fixed partition: the producers ignore keys or are not simulated, or every weight is zero.
 fn no_fixed_load(voice: &Voice) -> Sentence {
     let topics = voice.pair();
-    if let Some(caveat) = topics.iter().find_map(|topic| round_robin_caveat(voice, topic.settings)) {
-        // "The load is even only with Java client 3.9.2 or newer."
-        Sentence::new(voice.message("caveat.roundRobin.lead"), caveat)
-    } else if topics.iter().any(|topic| topic.load.spread_weight > 0.0) {
+    if topics.iter().any(|topic| topic.load.spread_weight > 0.0) {
         // No partition is hot, because the producers spread the records.
         Sentence::new(voice.message("say.load.drawn"), voice.message("say.load.drawn.rest"))
     } else if topics.iter().any(|topic| !is_computed(&topic.settings.client)) {
@@ -356,19 +353,11 @@ fn null_keys_on_busiest(voice: &Voice, settings: &TopicSettings, load: Overall) 
 /// For each topic whose producer spreads all records, "All partitions of TOPIC get about the same load", unless a known bug prevents it.
 fn remarks_on_spread_topics(voice: &Voice) -> Text {
     let spread = voice.topics().filter(|topic| topic.load.keys == 0 && topic.load.spread_weight > 0.0);
-    Text::join(spread.map(|topic| {
-        round_robin_caveat(voice, topic.settings).unwrap_or_else(|| {
-            voice.message_with("say.load.drawnIn", &values![topic = voice.topic_name(topic.settings)])
-        })
+    let leading = voice.report.leading_concern(voice.panel).filter(|first| first.reason == Reason::SkippedPartitions);
+    Text::join(spread.filter(|topic| leading.is_none_or(|first| first.topic != Some(topic.id))).map(|topic| {
+        let id = if voice.report.may_skip_partitions(topic.id) { "caveat.roundRobin" } else { "say.load.drawnIn" };
+        voice.message_with(id, &values![topic = voice.topic_name(topic.settings)])
     }))
-}
-
-/// The warning that Java's `RoundRobinPartitioner` can skip every second partition of an even count.
-///
-/// Source: `apache/kafka`, pull requests 11326 (the cause, in 2.4) and 17620 (the fix, backported to 3.9).
-fn round_robin_caveat(voice: &Voice, topic: &TopicSettings) -> Option<Text> {
-    let is_affected = quirks(&topic.client).contains(&Quirk::SkipsPartitions) && topic.partitions.is_multiple_of(2);
-    is_affected.then(|| voice.message_with("caveat.roundRobin", &values![topic = voice.topic_name(topic)]))
 }
 
 /// The number of key groups if the "partitions" are the subtasks of a Flink job. Flink hashes a key to a key group, and gives each
