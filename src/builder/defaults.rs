@@ -5,7 +5,7 @@ use alloc::{string::String, vec::Vec};
 use super::Builder;
 use crate::{
     report::Origin,
-    scenario::{Issue, Join, Panel, Scenario, Setting, TopicId, link},
+    scenario::{Issue, Join, Panel, Scenario, Setting, link},
 };
 
 /// Fields that only choose a view. With nothing else, they ask for the example.

@@ -1,6 +1,6 @@
 //! Finds the *concerns* about an answer: the reservations and problems that it does not look for itself.
 //!
-//! Each has one row in [`table`], and one rule in the module of its subject. A panel or a check declares its [`Subject`]s, and only their
+//! Each has one row in `table`, and one rule in the module of its subject. A panel or a check declares its subjects, and only their
 //! rules run. A rule reads the facts of every topic, and never asks which panel is open.
 
 use alloc::vec::Vec;

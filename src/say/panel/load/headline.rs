@@ -6,14 +6,7 @@
 use alloc::string::{String, ToString};
 
 use crate::{
-    partitioner::{
-        PartitionCount, Reduction, Rule,
-        catalog::{
-            facts::{Quirk, quirks},
-            resolve,
-        },
-        key_groups,
-    },
+    partitioner::{PartitionCount, Reduction, Rule, catalog::resolve, key_groups},
     report::{
         Overall, PartitionRow, Reason, Report, TopicSettings,
         evidence::Weighting,
