@@ -133,6 +133,8 @@ fn the_exit_status_is_that_of_what_was_given() {
         let ended = run(args, keys.map(String::as_bytes));
         assert!(ended.status == status && ended.said.contains(said), "{args}: {} {}", ended.status, ended.said);
     }
+    let keyless_third = run("join 6 6 6 --client java --pattern k-<1..90> --set t3.null=40", None).out;
+    assert!(keyless_third.contains("every new record that has a key"), "{keyless_third}");
     assert!(run("consumers 12 -n 3 --rate 700 --capacity 1000", None).out.contains("spread evenly"));
 }
 

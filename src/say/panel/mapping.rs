@@ -112,7 +112,7 @@ fn explain(voice: &Voice, verdict: VerdictKind) -> Text {
             if let Some(why_join_may_miss) = pair::join_caveat(voice) {
                 return why_join_may_miss;
             }
-            let has_null_keys = keys.no_key_weight > 0.0;
+            let has_null_keys = keys.no_key_weight > 0.0 || voice.report.topic_with_null_keys().is_some();
             // "… a join finds every new record", to which `.keyed` adds "that has a key".
             voice.message(if has_null_keys { "say.all.keyed" } else { "say.all.rest" })
         }
