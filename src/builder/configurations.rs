@@ -100,18 +100,21 @@ impl Builder {
     /// A client that is set to a library's default only names that library, so the configuration's partitioner replaces it.
     fn configure_client(&mut self, topic: TopicId, configuration: &Configuration, accepts: bool) -> Option<Unused> {
         let is_unknown = configuration.has_any(&Note::UNREAD) || configuration.has_any(&[Note::CustomPartitioner]);
-        if is_unknown && self.has_records(topic) {
-            return None;
-        }
         let library =
             configuration.get(Field::ProducerLibrary).or(configuration.get(Field::Client).filter(|_| !is_unknown));
+        let (setting, entry) = (Setting::Client(topic), |id: &str| row(resolve(id)?.id));
+        let is_same_library = |named: &Row| library.and_then(entry).is_some_and(|row| row.client == named.client);
+        if is_unknown && self.has_records(topic) {
+            // The records show the partitioner, but not its library.
+            let named = self
+                .given(setting)
+                .filter(|named| entry(named).is_some_and(|row| !is_same_library(row) && row.id != "custom"))?;
+            return Some(self.overridden(setting, named, library?));
+        }
         let configured = if is_unknown && accepts { library } else { configuration.get(Field::Client) };
         let unknown = (is_unknown && !accepts).then_some(Unused::Partitioner);
         let Some(configured) = configured else { return unknown };
-        let setting = Setting::Client(topic);
         if let Some(named) = self.given(setting) {
-            let entry = |id: &str| row(resolve(id)?.id);
-            let is_same_library = |named: &Row| library.and_then(entry).is_some_and(|row| row.client == named.client);
             let names_library = entry(&named).is_some_and(|row| row.default_in.is_some() && is_same_library(row));
             let agrees = resolve(&named).zip(resolve(configured)).is_some_and(|(one, other)| one.agrees(&other));
             let is_default = configuration.has_any(&[Note::DefaultPartitioner]);

@@ -15,6 +15,9 @@ use crate::{command, finish};
 use inputs::{Inputs, MAX_SKEW, Shown};
 use world::World;
 
+/// Later worlds that once found a fault.
+const FOUND_FAULTS: [u64; 4] = [342, 481, 525, 2_154];
+
 fn seeds() -> Range<u64> {
     let Ok(range) = env::var("TRUTH_SEEDS") else { return 0..150 };
     let (from, to) = range.split_once("..").unwrap();
@@ -24,7 +27,7 @@ fn seeds() -> Range<u64> {
 /// Runs a check in every world. `pass_is_blue` is whether the printed answer asks the same question as the check.
 fn assert_check(check: &str, judge: fn(&Inputs) -> Shown, pass_is_blue: bool) {
     let (mut faults, mut breaks, mut proofs) = (Vec::new(), 0, 0);
-    for seed in seeds() {
+    for seed in seeds().chain(FOUND_FAULTS) {
         let random = &mut SplitMix64::new(seed);
         let world = World::new(random);
         let inputs = Inputs::new(&world, random);
