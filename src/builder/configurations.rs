@@ -113,9 +113,13 @@ impl Builder {
         }
         let configured = if is_unknown && accepts { library } else { configuration.get(Field::Client) };
         let unknown = (is_unknown && !accepts).then_some(Unused::Partitioner);
-        let Some(configured) = configured else { return unknown };
+        // Without this, a library's name would stand for its default in place of a setting that was not understood.
+        let unreadable = (unknown.is_some() && self.is_set(&setting.field())).then_some("custom");
+        let Some(configured) = configured.or(unreadable) else { return unknown };
         if let Some(named) = self.given(setting) {
-            let names_library = entry(&named).is_some_and(|row| row.default_in.is_some() && is_same_library(row));
+            let names_library = entry(&named).is_some_and(|row| {
+                row.default_in.is_some() && (is_same_library(row) || (unknown.is_some() && library.is_none()))
+            });
             let agrees = resolve(&named).zip(resolve(configured)).is_some_and(|(one, other)| one.agrees(&other));
             let is_default = configuration.has_any(&[Note::DefaultPartitioner]);
             if named == configured || agrees || (names_library && is_default) {

@@ -155,6 +155,7 @@ fn configuration_files_are_one_per_topic() {
         ("consumer", format!("group.id=billing\nkey.deserializer={serializer}.StringDeserializer")),
         ("mine", "partition.assignment.strategy=com.example.TenantAssignor".into()),
         ("twice", format!("key.serializer={serializer}.LongSerializer\nkey.serializer={serializer}.StringSerializer")),
+        ("unread", "partitioner random".into()),
         ("unknown", "acks=all".into()),
         ("group", "partition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor".into()),
     ] {
@@ -203,6 +204,8 @@ fn configuration_files_are_one_per_topic() {
         ("java java --a 12 --b 12", "The topics are co-partitioned."),
         ("java custom --a 12 --b 12", "The settings cannot tell"),
         ("consumers 12 12 -n 5 --joined --keys group", "Matching partitions are on different consumers"),
+        ("join 12 12 --client librdkafka --keys unread", "The settings cannot tell"),
+        ("join 12 12 --client librdkafka --keys unread --accept partitioner", "The topics are co-partitioned."),
         ("java java", "How many partitions"),
         ("java java group", "How many partitions"),
     ] {
