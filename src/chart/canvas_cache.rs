@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 use core::cell::RefCell;
 
 use super::{
-    Drawing, Look,
+    Drawing, Look, Meanings,
     canvas::Canvas,
     compose,
     hit::Hits,
@@ -20,14 +20,14 @@ std::thread_local! {
     static SCENES: RefCell<Vec<(u32, Scene)>> = const { RefCell::new(Vec::new()) };
 }
 
+pub struct Drawn {
+    pub hits: Hits,
+    pub meanings: Meanings,
+    pub has_ghosts: bool,
+}
+
 /// Like [`draw_with`](super::draw_with), or `None` if the canvas fails. `bitmap` identifies the canvas until it is cleared or resized.
-pub fn draw(
-    drawing: Drawing,
-    canvas: &mut Canvas,
-    bitmap: Option<u32>,
-    report: &Report,
-    look: &Look,
-) -> Option<(Hits, bool)> {
+pub fn draw(drawing: Drawing, canvas: &mut Canvas, bitmap: Option<u32>, report: &Report, look: &Look) -> Option<Drawn> {
     let pen = compose(drawing, report, look);
     SCENES.with_borrow_mut(|scenes| {
         let shown = scenes.iter().position(|(id, _)| Some(*id) == bitmap).map(|at| scenes.remove(at));
@@ -38,6 +38,6 @@ pub fn draw(
         if scenes.len() > MAX_CANVASES {
             scenes.remove(0);
         }
-        Some((pen.hits, pen.has_ghosts))
+        Some(Drawn { hits: pen.hits, meanings: pen.meanings.get(), has_ghosts: pen.has_ghosts })
     })
 }

@@ -1,25 +1,27 @@
-//! The Load chart: a row for each partition, with its share of the topic's traffic. Two topics stand side by side on one scale.
+//! The Load chart: a row for each partition, with its share of the topic's traffic. Two topics share one scale.
 //!
-//! The [`model`] reads the report once. [`rows`] draws it, with the [`labels`] that fit. No name is cut: a chart
-//! that lacks the room for whole ones has badges and [`footnotes`]. Where the rows would be too low, [`columns`]
-//! shows all partitions, and only the busiest have a row. Lengths are in CSS pixels.
+//! The [`model`] reads the report once, and the [`layout`] puts two topics side by side or above each other. [`rows`] draws them, with
+//! the [`labels`] that fit. No name is cut: a chart that lacks the room for whole ones has badges and [`Footnotes`]. Where the rows
+//! would be too low, [`columns`] shows all partitions, and only the busiest have a row. Lengths are in CSS pixels.
 
 use alloc::{format, string::String, vec::Vec};
 
 use self::{
     columns::Columns,
-    footnotes::Footnotes,
+    layout::{Layout, Place},
     model::{Scale, Topic},
     rows::Rows,
 };
 use super::{
     Chart,
+    footnotes::{self, Footnotes},
     geometry::Rect,
+    key_labels,
     marked::Role,
     number,
     pen::{MEAN_DASH, Pen},
     placement::Space,
-    scene::Font,
+    scene::{Font, Mark},
     side::Side,
     state::States,
     topic_labels,
@@ -28,8 +30,8 @@ use crate::{report::Report, text::labels::fill_all};
 
 pub(super) mod candidate;
 mod columns;
-mod footnotes;
 mod labels;
+mod layout;
 mod model;
 mod rows;
 pub(super) mod salt;
@@ -39,16 +41,12 @@ mod tests;
 pub(super) mod units;
 
 const TEXT_LINE: f64 = 16.0;
-const MIN_ROW_HEIGHT: f64 = 16.0;
-const MAX_ROW_HEIGHT: f64 = 160.0;
-/// Between two topics, as a fraction of the chart's width.
-const GAP_FRACTION: f64 = 0.03;
 
 // Below the columns:
 const BUSIEST_ROWS: usize = 3;
 const BUSIEST_ROW_HEIGHT: f64 = 20.0;
-/// A lower chart has one row.
-const MIN_HEIGHT_FOR_BUSIEST: f64 = 220.0;
+/// A lower topic has one row.
+const MIN_HEIGHT_FOR_BUSIEST: f64 = 185.0;
 
 pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &States) {
     let sides: &[Side] = match chart {
@@ -61,36 +59,49 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
     }
     let scale = Scale::of(pen, report);
     let mut topics: Vec<_> = sides.iter().map(|side| Topic::of(pen, report, *side, states, &scale)).collect();
-    let gap = (pen.look.width * GAP_FRACTION).round();
-    let width = ((pen.look.width + gap) / topics.len() as f64 - gap).floor();
-    let top = if report.is_single() { 0.0 } else { TEXT_LINE };
-    let most_rows = topics.iter().map(|topic| topic.rows.len()).max().unwrap_or(0).max(1);
-    let mut rows = Rows::new(pen, &topics, width);
+    let layout = Layout::new(pen, report, sides.len());
+    let mut rows = Rows::new(pen, &topics, layout.width, layout.name_room);
     let mut footnotes = Footnotes::default();
-    if topics.iter().any(|topic| rows.would_cut(pen, topic)) {
-        let for_rows = top + rows::HEADER_HEIGHT + MIN_ROW_HEIGHT * most_rows as f64;
-        let for_chart = if for_rows <= pen.look.height { for_rows } else { MIN_HEIGHT_FOR_BUSIEST };
-        Topic::lighten_all_but_hot_keys(&mut topics);
-        footnotes = Footnotes::new(&topics, pen.look.height - for_chart);
+    if !layout.is_stacked && topics.iter().any(|topic| rows.would_cut(pen, topic)) {
+        footnotes = labels::footnotes(&topics, layout.room_for_footnotes(pen, &topics));
         rows.use_badges(pen, &topics, &footnotes);
     }
-    let height = pen.look.height - footnotes.height() - top;
-    let row_height = ((height - rows::HEADER_HEIGHT) / most_rows as f64).floor().min(MAX_ROW_HEIGHT);
-    for ((index, topic), side) in (0..).zip(&topics).zip(sides) {
-        let area = Rect::new((width + gap) * f64::from(index), top, width, height);
+    // The selected key's line is always kept, so that hovering and typing move nothing.
+    let bottom = pen.look.height - footnotes::LINE - footnotes.height();
+    for (place, side) in layout.places(&topics, bottom).iter().zip(sides) {
+        let (topic, area) = (&mut topics[place.index], place.area);
+        topic.animate(pen, *side, &scale);
+        let mut header = Space::new(Rect { height: TEXT_LINE, ..area });
         if !report.is_single() {
-            let title =
-                fill_all(pen.look.labels.partition_of(), &[("topic", &report.settings.topic(side.topic()).name)]);
-            let title = topic_labels::title(report, *side, Font::LABEL, width, title);
-            pen.text_left((area.x, TEXT_LINE / 2.0), Font::LABEL, pen.theme.ink3, &title);
+            draw_title(pen, report, *side, &layout, area, &mut header);
         }
-        if row_height >= MIN_ROW_HEIGHT {
-            rows.draw_all(pen, topic, area, row_height, index == 0);
-        } else {
-            draw_overview(pen, topic, &rows, area, index);
+        match place.row_height {
+            Some(height) => rows.draw_all(pen, topic, place, height, &mut header),
+            None => draw_overview(pen, topic, &rows, place, &mut header),
         }
     }
-    footnotes.draw(pen, report, states.marked_keys().pop().filter(|key| key.role != Role::Typed), sides[0]);
+    footnotes.draw(pen, report, bottom);
+    if let Some(marked) = states.marked_keys().pop().filter(|key| key.role != Role::Typed) {
+        let name = key_labels::in_topic(marked.key, sides[0]);
+        let names_it = |mark: &Mark| matches!(mark, Mark::Text { text, font: Font::STRONG_KEY, .. } if text == name);
+        if footnotes.badge(name).is_none() && !pen.scene.marks.iter().any(names_it) {
+            marked.pill(sides[0], pen.look.width).draw(pen, (0.0, pen.look.height - footnotes::LINE / 2.0));
+        }
+    }
+}
+
+/// Names the topic above its area or, in a low chart, in the first line of it.
+fn draw_title(pen: &mut Pen, report: &Report, side: Side, layout: &Layout, area: Rect, header: &mut Space) {
+    let (font, color) = if layout.is_stacked { (Font::STRONG, pen.theme.ink) } else { (Font::LABEL, pen.theme.ink3) };
+    let title = if layout.title_height > 0.0 {
+        let title = fill_all(pen.look.labels.partition_of(), &[("topic", &report.settings.topic(side.topic()).name)]);
+        topic_labels::title(report, side, font, area.width, title)
+    } else {
+        let name = topic_labels::fit(report, side, font, area.width / 2.0);
+        header.reserve(Rect { width: font.words_width(&name) + labels::GAP, height: TEXT_LINE, ..area });
+        name
+    };
+    pen.text_left((area.x, area.y - layout.title_height + TEXT_LINE / 2.0), font, color, &title);
 }
 
 fn mean_label(pen: &Pen, topic: &Topic) -> String {
@@ -98,21 +109,23 @@ fn mean_label(pen: &Pen, topic: &Topic) -> String {
 }
 
 /// A column for each partition, above the rows of the busiest.
-fn draw_overview(pen: &mut Pen, topic: &Topic, rows: &Rows, area: Rect, keyboard_row: u32) {
+fn draw_overview(pen: &mut Pen, topic: &Topic, rows: &Rows, place: &Place, header: &mut Space) {
     const SWATCH_WIDTH: f64 = 18.0;
-    let count = if area.bottom() + footnotes::LINE < MIN_HEIGHT_FOR_BUSIEST { 1 } else { BUSIEST_ROWS };
+    let area = place.area;
+    let count = if area.height < MIN_HEIGHT_FOR_BUSIEST { 1 } else { BUSIEST_ROWS };
     let rows_top = area.bottom() - BUSIEST_ROW_HEIGHT * count as f64;
     let baseline = rows_top - columns::NUMBERS_HEIGHT - if count > 1 { TEXT_LINE + 4.0 } else { 4.0 };
     let top = area.y + 2.0 * TEXT_LINE;
     let columns = Columns::new(topic, Rect { y: top, height: (baseline - top).max(1.0), ..area });
     let (mean, y) = (mean_label(pen, topic), area.y + TEXT_LINE / 2.0);
-    if SWATCH_WIDTH + Font::LABEL.text_width(&mean) <= area.width {
-        pen.dashed_hline(area.x, area.x + SWATCH_WIDTH - 4.0, y + 0.5, 1.0, pen.theme.ink, MEAN_DASH);
-        pen.text_left((area.x + SWATCH_WIDTH, y), Font::LABEL, pen.theme.ink3, &mean);
+    let width = SWATCH_WIDTH + Font::LABEL.text_width(&mean);
+    if let Some(Rect { x, .. }) = header.claim([area.x, area.right()].map(|x| header.line_at((x, y), width))) {
+        pen.dashed_hline(x, x + SWATCH_WIDTH - 4.0, y + 0.5, 1.0, pen.theme.ink, MEAN_DASH);
+        pen.text_left((x + SWATCH_WIDTH, y), Font::LABEL, pen.theme.ink3, &mean);
     }
-    columns.make_selectable(pen, keyboard_row);
+    columns.make_selectable(pen, place.keyboard_row_of_columns);
     columns.draw(pen);
-    columns.draw_mean(pen);
+    columns.draw_mean(pen, pen.theme.ink);
     columns.draw_numbers(pen, baseline);
     columns.annotate(pen, &mut Space::new(Rect { y: top - TEXT_LINE, height: baseline - top + TEXT_LINE, ..area }));
 

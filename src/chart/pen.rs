@@ -1,9 +1,10 @@
 //! The drawing API of all charts: shapes, lines, icons, text and tooltips. Lengths are in CSS pixels.
 
 use alloc::{string::ToString, vec, vec::Vec};
+use core::cell::Cell;
 
 use super::{
-    Before, Look,
+    Before, Look, Meaning, Meanings,
     geometry::{Point, Rect},
     hit::Hits,
     scene::{Anchor, Dash, Font, Mark, Scene, to_units},
@@ -53,6 +54,8 @@ pub(super) struct Pen<'a> {
     pub look: &'a Look,
     pub scene: Scene,
     pub hits: Hits,
+    /// What the marks so far mean.
+    pub meanings: Cell<Meanings>,
     /// Whether a ghost has been drawn, so that the legend must explain it.
     pub has_ghosts: bool,
     /// Whether the chart is a small companion, which has few labels, and no tooltips or ghosts.
@@ -67,11 +70,18 @@ impl<'a> Pen<'a> {
             look,
             scene: Scene::default(),
             hits: Hits::default(),
+            meanings: Cell::default(),
             has_ghosts: false,
             is_small: false,
         };
         pen.rect(0.0, 0.0, look.width, look.height, pen.theme.surface);
         pen
+    }
+
+    /// The colour for a mark that is being drawn. It gives the meaning an entry in the legend.
+    pub fn paint(&self, meaning: Meaning) -> Rgb {
+        self.meanings.update(|drawn| drawn.with(meaning));
+        self.theme.color_of(meaning)
     }
 
     /// Whether the chart uses the phone layout.

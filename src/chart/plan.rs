@@ -84,8 +84,11 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     let plot = Plot::draw(pen, x, y, if pitch < MIN_BAR_PITCH { line_and_band(plan, &theme) } else { Vec::new() })?;
     // In a preview, the scenario's count may be the proposed one.
     let current = if report.facts.counterpart.is_some() { labels.shown() } else { labels.now() };
+    let is_for_join = plan.current.is_some_and(|now| now.count < plan.recommended.count)
+        && plan.followers.iter().any(|topic| topic.partitions == plan.recommended.count);
+    let recommended = if is_for_join { labels.recommended_for_join() } else { labels.recommended() };
     let markers = [
-        (plan.has_recommendation().then_some(&plan.recommended), labels.recommended(), theme.on),
+        (plan.has_recommendation().then_some(&plan.recommended), recommended, theme.on),
         (plan.selected.as_ref(), labels.selected(), theme.ink),
         (plan.current.as_ref(), current, theme.ink3),
     ];

@@ -1,7 +1,7 @@
 //! The Slots chart: where keys fall among the 16,384 hash slots of a Redis Cluster.
 //!
 //! The x [`axis`] is the slot, and the [`masters`] are its columns. Each of the [`rows`] is one key. The [`layout`] has room for
-//! a [`selection`] of them, and for the masters' [`load`] as bars if that is the answer.
+//! a [`selection`] of them, and for the masters' [`load`] as bars if there are many keys or masters.
 
 use self::{layout::Layout, motion::Motion};
 use super::{pen::Pen, state::States};

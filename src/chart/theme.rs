@@ -1,6 +1,6 @@
 //! The colour themes of the charts. The web page defines the same values as CSS custom properties, and a test compares the two.
 
-use super::{Forced, Look};
+use super::{Forced, Look, Meaning};
 
 /// An opaque RGB colour, packed into one word so that it is cheap to pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,6 +54,8 @@ pub struct Theme {
     pub ink3: Rgb,
     /// The problem colour: mismatched keys, hot partitions and rejected commands.
     pub off: Rgb,
+    /// The problem colour with more contrast: a hot key within its partition.
+    pub off_strong: Rgb,
     /// A faint background tint of the problem colour, `off`.
     pub off_tint: Rgb,
     /// A stronger background tint of the problem colour, `off`.
@@ -77,6 +79,34 @@ pub struct Theme {
 const WHITE: Rgb = Rgb::new([0xff; 3]);
 
 impl Theme {
+    /// The colour of the marks with this meaning.
+    pub(super) const fn color_of(&self, meaning: Meaning) -> Rgb {
+        match meaning {
+            Meaning::MatchingLine
+            | Meaning::MatchingLineWithDot
+            | Meaning::MatchingBar
+            | Meaning::MatchingKey
+            | Meaning::SameSlot => self.on,
+            Meaning::MatchingCell | Meaning::Diagonal => self.on_mid,
+            Meaning::MismatchedLine
+            | Meaning::MismatchedDashes
+            | Meaning::MismatchedDashesWithDiamond
+            | Meaning::MismatchedBar
+            | Meaning::MismatchedKey
+            | Meaning::HotPartition
+            | Meaning::DifferentSlots
+            | Meaning::DifferentSlotsLine
+            | Meaning::HotMaster
+            | Meaning::HotSlot => self.off,
+            Meaning::MismatchedCell => self.off_mid,
+            Meaning::HotKey | Meaning::HotKeyRecord => self.off_strong,
+            Meaning::Bucket => self.ink3,
+            Meaning::Record => self.line2,
+            Meaning::Spread => self.edge,
+            Meaning::Area | Meaning::MarkedRecord | Meaning::Mean | Meaning::Expected | Meaning::HashedPart => self.ink,
+        }
+    }
+
     /// The same with greys for a match and a mismatch, where neither matters.
     pub(super) const fn in_ink(self) -> Self {
         let Self { surface, sunken, line, line2, ink, ink3, .. } = self;
@@ -107,6 +137,7 @@ impl Theme {
         ink2: Rgb::new([0x44, 0x4c, 0x55]),
         ink3: Rgb::new([0x5f, 0x68, 0x72]),
         off: Rgb::new([0xb9, 0x42, 0x0a]),
+        off_strong: Rgb::new([0x66, 0x1f, 0x00]),
         off_tint: Rgb::new([0xfb, 0xea, 0xe0]),
         off_mid: Rgb::new([0xf3, 0xc4, 0xa6]),
         text_on_off: WHITE,
@@ -131,6 +162,7 @@ impl Theme {
         ink2: Rgb::new([0xba, 0xc1, 0xc9]),
         ink3: Rgb::new([0x98, 0xa1, 0xab]),
         off: Rgb::new([0xff, 0x95, 0x57]),
+        off_strong: Rgb::new([0xff, 0xe0, 0xc7]),
         off_tint: Rgb::new([0x3a, 0x24, 0x17]),
         off_mid: Rgb::new([0x7a, 0x43, 0x22]),
         text_on_off: Rgb::new([0x1a, 0x0d, 0x04]),
@@ -166,6 +198,7 @@ impl Theme {
             ink2: text,
             ink3: text,
             off: text,
+            off_strong: text,
             off_tint: canvas,
             off_mid: canvas,
             text_on_off: canvas,
@@ -181,7 +214,7 @@ impl Theme {
     /// The colours that the web page's style sheet also defines, as `(name, [red, green, blue])`: all but `rest_text`.
     /// A name such as `off-tint` is that of the CSS custom property without its `--cp-` prefix.
     #[doc(hidden)]
-    pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 18] {
+    pub const fn tokens(&self) -> [(&'static str, [u8; 3]); 19] {
         [
             ("surface", self.surface.bytes()),
             ("chrome", self.chrome.bytes()),
@@ -193,6 +226,7 @@ impl Theme {
             ("ink2", self.ink2.bytes()),
             ("ink3", self.ink3.bytes()),
             ("off", self.off.bytes()),
+            ("off-strong", self.off_strong.bytes()),
             ("off-tint", self.off_tint.bytes()),
             ("off-mid", self.off_mid.bytes()),
             ("text-on-off", self.text_on_off.bytes()),

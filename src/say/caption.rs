@@ -1,13 +1,9 @@
 //! What a captioned figure shows: one chart, a legend if the chart needs one, and a line with the result.
 
-use alloc::{string::String, vec::Vec};
+use alloc::vec::Vec;
 use serde::Serialize;
 
-use super::{
-    LegendEntry, SaidChart, Text, Voice, key_names,
-    legend::{Legend, Swatch},
-    panel::chart_area_text,
-};
+use super::{LegendEntry, SaidChart, Text, Voice, legend::Swatch, panel::chart_area_text};
 use crate::{report::simple_chart::SimpleChart, scenario::Panel};
 
 #[cfg(feature = "svg")]
@@ -28,10 +24,11 @@ pub struct SaidCaption {
     /// The name of the sign before it.
     pub sign: &'static str,
     pub chart: Option<SaidChart>,
-    /// The legend under the chart, if the chart cannot be read without it.
+    /// What follows the entries of the chart's own marks.
     pub legend: Vec<LegendEntry>,
-    /// The legend of any other chart. A figure that asks for it has it beside the result.
-    pub marks: Vec<LegendEntry>,
+    /// Whether the chart cannot be read without its legend. Otherwise a figure that asks for it has it beside the result.
+    #[serde(rename = "needsLegend")]
+    pub needs_legend: bool,
 }
 
 impl SaidCaption {
@@ -39,49 +36,25 @@ impl SaidCaption {
         let simple = SimpleChart::of(voice.report);
         let chart = (chart_area_text(voice).charts)(voice).into_iter().next();
         let chart = chart.map(|chart| SaidChart { id: simple.map_or(chart.id, SimpleChart::id), ..chart });
-        let (legend, marks) = match (simple, voice.panel) {
-            _ if chart.is_none() => Default::default(),
-            (Some(SimpleChart::LoadUnits), _) => (units_legend(voice), Vec::new()),
-            (Some(SimpleChart::SlotPairs), _) => (Vec::new(), pairs_legend(voice)),
-            (None, Panel::Records) if voice.report.records.as_ref().is_some_and(|records| records.resize.is_some()) => {
-                Default::default()
-            }
-            (None, Panel::Records) => (Vec::new(), voice.legend()),
-            (None, Panel::Mapping) if voice.report.maps_as_load() => (voice.legend(), Vec::new()),
-            (None, Panel::Mapping | Panel::Change) if voice.report.possible().is_none() => (Vec::new(), voice.legend()),
-            (None, _) => (voice.legend(), Vec::new()),
+        let report = voice.report;
+        let is_resize =
+            voice.panel == Panel::Records && report.records.as_ref().is_some_and(|one| one.resize.is_some());
+        let mut legend = if chart.is_none() || simple.is_some() || is_resize { Vec::new() } else { voice.legend() };
+        let needs_legend = match (simple, voice.panel) {
+            (Some(SimpleChart::SlotPairs), _) | (None, Panel::Records) => false,
+            (None, Panel::Mapping) if report.maps_as_load() => true,
+            (None, Panel::Mapping | Panel::Change) => report.possible().is_some(),
+            (Some(SimpleChart::LoadUnits) | None, _) => true,
         };
-        let marks = marks.into_iter().filter(|entry| entry.swatch != Swatch::Selectable.id()).collect();
+        legend.retain(|entry| needs_legend || entry.swatch != Swatch::Selectable.id());
         let yours = yours::sentence(voice);
         let your_sign = yours.as_ref().map_or("", |_| yours::sign(voice));
         let (line, sign) = (line::result(voice), voice.report.result(voice.panel).glyph());
-        Self { yours: yours.unwrap_or_default(), your_sign, line, sign, chart, legend, marks }
+        Self { yours: yours.unwrap_or_default(), your_sign, line, sign, chart, legend, needs_legend }
     }
 
     /// Both sentences as one line.
     pub(crate) fn text(&self) -> Text {
         Text::join([self.yours.clone(), self.line.clone()])
     }
-}
-
-fn pairs_legend(voice: &Voice) -> Vec<LegendEntry> {
-    let has_row = |is_together| voice.report.redis.rows.iter().any(|row| row.together == is_together);
-    Legend::new(voice)
-        .entry_if(has_row(true), Swatch::Dot, "legend.sharedSlot")
-        .entry_if(has_row(false), Swatch::DashedLine, "legend.twoSlots")
-        .finish()
-}
-
-fn units_legend(voice: &Voice) -> Vec<LegendEntry> {
-    let load = &voice.report.load;
-    let Some(units) = &load.units else { return Vec::new() };
-    let unit = if units.may_be_percentages { "caption.unit.percent" } else { "caption.unit.record" };
-    let legend = Legend::new(voice).entry(Swatch::FaintSquareA, unit);
-    let marked: Vec<_> = units.marked.iter().map(String::as_str).collect();
-    if marked.is_empty() {
-        return legend.finish();
-    }
-    let swatch = if load.a.all_traffic().has_hot_key() { Swatch::HotBar } else { Swatch::SquareA };
-    let text = voice.message_with("caption.unit.marked", &values![key = key_names::brief(voice, &marked)]);
-    legend.push(swatch, text.plain()).finish()
 }

@@ -6,7 +6,10 @@ use serde::Serialize;
 use super::Voice;
 use crate::{choice::choice, scenario::Panel};
 
-/// An entry of a chart's legend. Returned by [`Voice::legend`].
+#[cfg(feature = "chart")]
+pub(crate) mod meaning;
+
+/// An entry of a chart's legend. Returned by [`Voice::legend`] and `chart::legend`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]
@@ -41,6 +44,9 @@ choice! {
         DottedLine = "fair",
         Tick = "tick",
         HotBar = "hot",
+        HotKeyBar = "hot key",
+        BucketBar = "bucket",
+        Warning = "warning",
         DottedBar = "drawn",
         ObservedBar = "observed",
         ComputedOutline = "computed",

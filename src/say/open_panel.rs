@@ -198,17 +198,8 @@ impl Voice<'_> {
         (chart_area_text(self).measures)(self)
     }
 
-    /// The legend of the charts of the [open panel](crate::scenario::Panel); may be empty. Each entry names its symbol by CSS
-    /// class, such as `level` for a horizontal line.
-    ///
-    /// ```
-    /// use copartition::{report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
-    ///
-    /// let report = report(&Scenario::default(), Vec::new());
-    /// let legend = Voice::new(&report, &Words::of(Lang::En)).legend();
-    /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
-    /// ```
-    #[doc(hidden)]
+    /// The part of the [open panel](crate::scenario::Panel)'s legend that does not depend on what is drawn; may be empty.
+    /// `chart::legend` adds the marks of Mapping, Alignment, Load and Redis.
     pub fn legend(&self) -> Vec<LegendEntry> {
         (chart_area_text(self).legend)(self)
     }

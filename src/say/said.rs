@@ -36,7 +36,7 @@ pub struct Said {
     pub topics: Vec<SaidTopic>,
     /// The ids and titles of the charts to render, from top to bottom; may be empty.
     pub charts: Vec<SaidChart>,
-    /// The legend that all of `charts` share; may be empty.
+    /// The part of the legend that [`Voice::legend`] returns; may be empty.
     pub legend: Vec<LegendEntry>,
     /// The statistics to show below the charts; empty except in the Load and Consumers panels.
     pub measures: Vec<SaidMeasure>,

@@ -22,7 +22,7 @@ const MAX_NAME_WIDTH: usize = 28;
 #[doc(alias = "formatter", alias = "localize")]
 #[derive(Clone, Debug)]
 pub struct Voice<'a> {
-    pub(super) report: &'a Report,
+    pub(crate) report: &'a Report,
     /// The panel to describe: the open one, except in [`Voice::sentence_of`].
     pub(super) panel: Panel,
     pub(super) words: Words,

@@ -38,7 +38,7 @@ pub(crate) fn html(link: &str, full: &str, words: &Words) -> Result<String, Stri
         text_html(&said.sentence.rest),
         counts(report, words),
         charts.unwrap_or_default(),
-        state::entries(&said.legend),
+        state::legend(voice, said.charts.first(), SIZES, false, &said.legend),
         text_html(&said.assumed),
         link.unwrap_or_default(),
     );

@@ -4,9 +4,12 @@ use alloc::{format, string::String};
 
 use super::{Control, Options, Palette};
 use crate::{
-    chart::{Chart, Drawing, Look, svg},
+    chart::{Chart, Drawing, Look, meanings, svg},
     report::{Pick, Report},
-    say::{LegendEntry, SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
+    say::{
+        LegendEntry, SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html,
+        legend::meaning::Meanings,
+    },
     scenario::link,
 };
 
@@ -51,20 +54,24 @@ pub(super) fn html(
             .map(|(topic, detail)| format!("<span><b>{}</b> {}</span>", escape(&topic.name), escape(&detail)));
         format!("<p class=\"cp-names\">{a} {b}</p>\n")
     });
-    let legend =
-        (!caption.legend.is_empty()).then(|| format!("<p class=\"cp-legend\">{}</p>\n", entries(&caption.legend)));
-    let marks = (options.has_legend && !caption.marks.is_empty())
-        .then(|| format!(" <span class=\"cp-marks\">{}</span>", entries(&caption.marks)));
-
     let parts = [
         (!options.title.is_empty(), TITLE_HEIGHT),
         (heading.is_some() || options.has_key_field, CONTROL_HEIGHT),
         (names.is_some(), NAMES_HEIGHT),
-        (legend.is_some(), LEGEND_HEIGHT),
     ];
     let height = HEIGHT - parts.iter().filter(|(is_shown, _)| *is_shown).map(|(_, height)| height).sum::<f64>();
     let title_width = options.title.chars().count() as f64 * TITLE_CHARACTER;
-    let sizes = WIDTHS.map(|width| [width, height - if title_width > width { TITLE_LINE_HEIGHT } else { 0.0 }]);
+    let sizes_within =
+        |height: f64| WIDTHS.map(|width| [width, height - if title_width > width { TITLE_LINE_HEIGHT } else { 0.0 }]);
+    let mut sizes = sizes_within(height - if caption.needs_legend { LEGEND_HEIGHT } else { 0.0 });
+    let entries = legend(voice, caption.chart.as_ref(), sizes, true, &caption.legend);
+    if entries.is_empty() {
+        sizes = sizes_within(height);
+    }
+    let legend =
+        (caption.needs_legend && !entries.is_empty()).then(|| format!("<p class=\"cp-legend\">{entries}</p>\n"));
+    let marks = (options.has_legend && !caption.needs_legend && !entries.is_empty())
+        .then(|| format!(" <span class=\"cp-marks\">{entries}</span>"));
     let picture = match &caption.chart {
         Some(chart) => charts(report, voice, chart, sizes, true, palette),
         None => voice.steps_table().map(|table| format!("<div class=\"cp-table\" tabindex=\"0\">\n{table}</div>\n")),
@@ -84,9 +91,26 @@ pub(super) fn html(
     )
 }
 
-pub(super) fn entries(legend: &[LegendEntry]) -> String {
+/// The entries of the chart's marks at either size, and then the `remarks`.
+pub(super) fn legend(
+    voice: &Voice,
+    chart: Option<&SaidChart>,
+    sizes: [[f64; 2]; 2],
+    is_captioned: bool,
+    remarks: &[LegendEntry],
+) -> String {
+    let drawn = chart.and_then(|chart| Drawing::from_id(chart.id)).map_or_default(|drawing| {
+        let [narrow, wide] =
+            sizes.map(|size| meanings(drawing, voice.report.shown(), &look(voice, size, is_captioned)));
+        Meanings(narrow.0 | wide.0)
+    });
     let entry = |entry: &LegendEntry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text));
-    legend.iter().map(entry).collect()
+    voice.explain(drawn).iter().chain(remarks).map(entry).collect()
+}
+
+fn look(voice: &Voice, [width, height]: [f64; 2], is_captioned: bool) -> Look {
+    let pin = voice.report.settings.pin.map(|id| Pick::Key { id });
+    Look { height, pin, is_captioned, ..Look::new(Chart::Mapping, width, voice.labels()) }
 }
 
 /// Without styles, only the narrow chart is displayed. A site's search would run its labels together, so it is excluded.
@@ -99,9 +123,8 @@ pub(super) fn charts(
     palette: &mut Palette,
 ) -> Option<String> {
     let drawing = Drawing::from_id(chart.id)?;
-    let charts = sizes.into_iter().zip(["", " display=\"none\""]).map(|([width, height], display)| {
-        let pin = report.settings.pin.map(|id| Pick::Key { id });
-        let look = |dark| Look { height, dark, pin, is_captioned, ..Look::new(Chart::Mapping, width, voice.labels()) };
+    let charts = sizes.into_iter().zip(["", " display=\"none\""]).map(|(size, display)| {
+        let look = |dark| Look { dark, ..look(voice, size, is_captioned) };
         let [light, dark] =
             [false, true].map(|dark| svg::elements(drawing, report.shown(), &look(dark)).unwrap_or_default());
         let image = svg::finish(&palette.merge(&light, &dark), &look(false)).replace('\n', "");

@@ -229,6 +229,7 @@ labels! {
     plan_title = "planTitle",
     plan_capacity_title = "planCapacityTitle",
     below_join = "belowJoin",
+    recommended_for_join = "recommendedForJoin",
     below_current = "belowCurrent",
     read_next = "readNext",
 }

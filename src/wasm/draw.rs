@@ -81,6 +81,16 @@ pub struct DrawOptions {
     pub client_ids: Option<String>,
 }
 
+/// What a rendered chart has.
+#[derive(serde::Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct Drawn {
+    /// A bit for each kind of mark, for `explain`.
+    pub meanings: u32,
+    /// Whether it shows earlier positions.
+    pub has_earlier: bool,
+}
+
 #[wasm_bindgen]
 impl View {
     /// Sets the view that chart transitions start from. That view may be freed afterwards.
@@ -127,8 +137,12 @@ impl View {
     }
 
     /// Renders a chart on a canvas. The canvas's backing store must be the size in CSS pixels times the pixel ratio.
-    /// Returns whether it drew earlier positions.
-    pub fn draw(&mut self, chart: &str, canvas: HtmlCanvasElement, options: &Ts<DrawOptions>) -> Result<bool, JsError> {
+    pub fn draw(
+        &mut self,
+        chart: &str,
+        canvas: HtmlCanvasElement,
+        options: &Ts<DrawOptions>,
+    ) -> Result<Ts<Drawn>, JsError> {
         let (chart, options) = (chart_of(chart)?, options.to_rust()?);
         let (report, look) = self.look(chart, &options);
         let DrawOptions { width, height, ratio, bitmap, .. } = options;
@@ -141,14 +155,21 @@ impl View {
             client_ids: options.client_ids.unwrap_or_default(),
             ..look
         };
-        let (hits, has_ghosts) = chart::canvas_cache::draw(chart, &mut backend, bitmap, report, &look)
+        let drawn = chart::canvas_cache::draw(chart, &mut backend, bitmap, report, &look)
             .ok_or_else(|| JsError::new("the canvas refused"))?;
         self.hits.retain(|(drawn, _)| *drawn != chart);
         // Marks refer to the key list, which lacks a command's keys.
         if !self.charts_command() {
-            self.hits.push((chart, hits));
+            self.hits.push((chart, drawn.hits));
         }
-        Ok(has_ghosts)
+        Drawn { meanings: drawn.meanings.0, has_earlier: drawn.has_ghosts }.into_ts().map_err(JsError::from)
+    }
+
+    /// The kinds of mark that a chart would have, without rendering it.
+    pub fn meanings(&self, chart: &str, options: &Ts<DrawOptions>) -> Result<u32, JsError> {
+        let chart = chart_of(chart)?;
+        let (report, look) = self.look(chart, &options.to_rust()?);
+        Ok(chart::meanings(chart, report, &look).0)
     }
 
     /// The height in CSS pixels that the slot chart needs for all its rows.

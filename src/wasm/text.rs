@@ -9,10 +9,11 @@ use super::{Language, View, all};
 use crate::{
     report::Pick,
     say::{
-        CsvForm, CsvPart, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
+        CsvForm, CsvPart, LegendEntry, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
         caption::SaidCaption,
         companion::Companion,
         fix::ways::{self, Way},
+        legend::meaning::Meanings,
     },
     scenario::Panel,
 };
@@ -94,6 +95,11 @@ impl View {
     pub fn companions(&self, language: &Language) -> Result<Vec<Ts<Companion>>, JsError> {
         let redis = self.redis_tab().map(|report| Voice::new(report, &language.0));
         all(&Companion::all(&self.voice(language), redis.as_ref()))
+    }
+
+    /// The legend's entries for the kinds of mark that charts of this view have drawn.
+    pub fn explain(&self, language: &Language, meanings: u32) -> Result<Vec<Ts<LegendEntry>>, JsError> {
+        all(&self.charted().voice(language).explain(Meanings(meanings)))
     }
 
     /// The result line, chart and legend of a captioned figure.

@@ -100,13 +100,16 @@ test('early typing reaches no shortcut of the page, and a refused line returns t
   await expect(page.locator('.keylist .name .key')).toContainText(['{"id":7}', 'kiosk-4']);
 });
 
-test('a static legend tells a hot key from the keys beside it', async ({ page, codes }) => {
+test('a static legend tells a hot key from its partition', async ({ page, codes }) => {
   await post(page, codes.load);
-  const colour = (swatch) =>
+  const colour = (swatch, layer) =>
     page
       .locator(`[data-swatch="${swatch}"]:visible`)
-      .evaluate((entry) => getComputedStyle(entry, '::before').backgroundColor);
-  expect([await colour('hot'), await colour('other')]).toEqual(['rgb(185, 66, 10)', 'rgb(243, 196, 166)']);
+      .evaluate((entry, pseudo) => getComputedStyle(entry, pseudo).backgroundColor, layer);
+  expect([await colour('hot', '::before'), await colour('hot key', '::after')]).toEqual([
+    'rgb(185, 66, 10)',
+    'rgb(102, 31, 0)',
+  ]);
 });
 
 for (const presses of [1, 2])

@@ -272,7 +272,7 @@ fn the_label_of_missing_partitions_is_shortened_to_fit_its_box() {
 
 #[test]
 fn a_hot_keys_bar_is_as_long_for_any_partition_count() {
-    let [red, green, blue] = Theme::LIGHT.off.bytes();
+    let [red, green, blue] = Theme::LIGHT.off_strong.bytes();
     let hot = format!("#{red:02x}{green:02x}{blue:02x}");
     for width in [PHONE, WIDE] {
         let length = |count: u32| {

@@ -28,6 +28,8 @@ export class Charts {
   #context;
   /** The key that the why strip follows while none is selected. @type {number | undefined} */
   #explained;
+  /** The kinds of mark that each chart has, and the view whose marks have arrived. @type {Map<string, {meanings: number, settled: object | null}>} */
+  #drawn = new Map();
 
   /** @param {Context} context */
   constructor(context) {
@@ -104,7 +106,7 @@ export class Charts {
     const { gone, isKept } = session.before;
     const showsOneState = host.caption || ((this.#hasCompanions || chart === 'slots') && !isKept);
     const scale = this.#scale;
-    const hasEarlier = view.draw(this.#name(chart), canvas, {
+    const { meanings, hasEarlier } = view.draw(this.#name(chart), canvas, {
       time: size.time,
       width: size.width / scale,
       height: size.height / scale,
@@ -124,6 +126,28 @@ export class Charts {
       clientIds: store.scenario.clientIds,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
+    // A legend's height can decide which rows fit, so one view's entries only accumulate.
+    const last = this.#drawn.get(chart);
+    const all = last?.settled === view ? last.meanings | meanings : meanings;
+    this.#drawn.set(chart, { meanings: all, settled: gone >= 1 ? view : null });
+    // The legend cannot change the layout while a resize is being reported.
+    if (all !== (last?.meanings ?? 0) && !chart.endsWith('-small')) loop.ask(DRAW);
+  }
+
+  /** The kinds of mark that these charts have drawn, as bits. @param {string[]} charts */
+  meanings(charts) {
+    return charts.reduce((all, chart) => all | (this.#drawn.get(chart)?.meanings ?? 0), 0);
+  }
+
+  /** The legend's entries for some kinds of mark. @param {number} meanings */
+  entries(meanings) {
+    const { session } = this.#context;
+    return (meanings && this.#view?.explain(session.speech.language, meanings)) || [];
+  }
+
+  /** Those for an exported chart. @param {string} chart @param {Size} size */
+  exportedEntries(chart, size) {
+    return this.entries(this.#view?.meanings(this.#name(chart), this.#exported(size)) ?? 0);
   }
 
   /** Draws the pair of a card that is not selected. @param {object} card @param {string} chart @param {HTMLCanvasElement} canvas @param {Size} size */

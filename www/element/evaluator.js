@@ -155,8 +155,10 @@ export class Evaluator {
     const [asked, { data, detect }] = [store.asked(), store.scenario];
     const changed = [...store.changed].filter((field) => !STILL.includes(field));
     const moves = !this.#isReplaced && changed.length > 0;
-    const slides = moves && TAG_FIELDS.some((field) => store.changed.has(field));
-    // Each toggle has its own slide, however soon it follows another change.
+    const shown = this.#session.report;
+    const hasKeyMarks = shown?.settings.panel === 'alignment' && hasFewKeys(shown);
+    const slides = moves && (hasKeyMarks || TAG_FIELDS.some((field) => store.changed.has(field)));
+    // Each toggle, and each step in Alignment, has its own slide, however soon it follows another change.
     if (slides) this.#session.before.settle();
     const motion = (/** @type {import('../base/engine.js').Report} */ report) =>
       !moves ? null : slides || hasTravellingMarks(report) ? 'travels' : 'moves';

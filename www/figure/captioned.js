@@ -20,6 +20,8 @@ const signed = (name, text) => [...(name ? [sign(name)] : []), el('span', {}, ..
 export class Captioned extends FixedHeight {
   #heading = el('p', { class: 'figure-title', part: 'heading' });
   #result = el('p', { class: 'result', part: 'caption' });
+  /** @type {import('../element/now.js').Now | null} */
+  #shown = null;
   sentence = '';
 
   /** @param {import('../element/controller.js').Context} context */
@@ -28,12 +30,14 @@ export class Captioned extends FixedHeight {
     this.figure.prepend(this.#heading);
     this.figure.append(this.#result);
     this.element.toggleAttribute('data-caption', true);
+    this.parts.legend.show = (entries) => this.#showResult(entries);
   }
 
   /** @override @param {import('../element/now.js').Now} shown */
   update(shown) {
-    const { said, words, caption, concealed } = shown;
+    const { said, caption, concealed } = shown;
     if (!caption) return;
+    this.#shown = shown;
     const chart = concealed ? { id: 'concealed', title: null, label: givens(shown) } : caption.chart;
     const still = shown.still || concealed;
     super.update({ ...shown, still, said: { ...said, charts: chart ? [chart] : [], legend: caption.legend } });
@@ -41,8 +45,15 @@ export class Captioned extends FixedHeight {
 
     setText(this.#heading, shown.heading);
     setAttribute(this.#heading, 'hidden', shown.heading === '');
+  }
 
-    const entries = legendEntries('span', shown.hasLegend && !concealed ? caption.marks : []);
+  /** Shows the result, and the legend beside it or under the chart. @param {import('../pkg/copartition.js').LegendEntry[]} legend */
+  #showResult(legend) {
+    const shown = this.#shown;
+    if (!shown?.caption) return;
+    const { words, caption, concealed } = shown;
+    patch(this.parts.legend.list, legendEntries('li', caption.needsLegend ? legend : []));
+    const entries = legendEntries('span', shown.hasLegend && !concealed && !caption.needsLegend ? legend : []);
     const marks = entries.length > 0 ? [el('span', { class: 'marks' }, ...entries)] : [];
     const line = concealed ? [words.text('figure.guess')] : caption.line;
     const mark = concealed ? '' : caption.sign;

@@ -12,13 +12,19 @@ const HIDDEN_WIDTH = 692;
 export class ChartArea {
   #context;
   #time;
+  #onDrawn;
   /** @type {Map<string, {view: ChartView, title: HTMLElement}>} */
   #charts = new Map();
   /** @type {Rails | null} */
   #rails = null;
 
-  /** @param {import('../element/controller.js').Context} context @param {() => number | undefined} time the second of the lag model */
-  constructor(context, time) {
+  /**
+   * @param {import('../element/controller.js').Context} context
+   * @param {() => number | undefined} time the second of the lag model
+   * @param {() => void} onDrawn
+   */
+  constructor(context, time, onDrawn) {
+    this.#onDrawn = onDrawn;
     this.#context = context;
     this.#time = time;
   }
@@ -78,6 +84,7 @@ export class ChartArea {
 
   draw() {
     for (const { view } of this.#charts.values()) if (!view.element.hidden) view.draw();
+    this.#onDrawn();
   }
 
   /** The size of each chart for export. One behind a closed disclosure gets the first one's width. @param {Now} now */

@@ -20,12 +20,22 @@ export const legendEntries = (tag, legend) =>
   legend.map(({ swatch, text }) => el(tag, {}, ...(swatch === '' ? [] : [symbol(swatch)]), text));
 
 export class Legend {
+  #charts;
+  /** @type {{charts: string[], remarks: import('../pkg/copartition.js').LegendEntry[]}} */
+  #source = { charts: [], remarks: [] };
+  /** The kinds of mark that the entries explain; `null` if they are outdated. @type {number | null} */
+  #meanings = null;
+  /** Renders the entries. @type {(entries: import('../pkg/copartition.js').LegendEntry[]) => void} */
+  show = (entries) => patch(this.list, legendEntries('li', entries));
+
   /**
+   * @param {import('../element/charts.js').Charts} charts
    * @param {readonly string[]} measures
    * @param {import('../ui/controls.js').Edit} edit
    * @param {AbortSignal} signal
    */
-  constructor(measures, edit, signal) {
+  constructor(charts, measures, edit, signal) {
+    this.#charts = charts;
     this.list = el('ul', { class: 'entries' });
     this.hint = el('span', { class: 'pinhint' });
     this.measure = new Choice('by', measures, edit, signal);
@@ -35,10 +45,13 @@ export class Legend {
   }
 
   /** @param {import('../element/now.js').Now} now */
-  update({ said, report, words, controls, still }) {
+  update({ said, report, words, controls, still, preview }) {
     const isObserved = report.observed?.shown ?? false;
     const { panel, by, join, topics } = report.settings;
-    patch(this.list, legendEntries('li', said.legend));
+    const cards = panel === 'load' && !preview ? (report.load.candidates ?? []).map((_, index) => `candidate-${index}`) : [];
+    this.#source = { charts: [...said.charts.slice(0, 1).map(({ id }) => id), ...cards], remarks: said.legend };
+    this.#meanings = null;
+    this.followCharts();
     setText(this.earlier, words.text('page.earlier'));
     setText(this.hint, words.text('legend.drag'));
     this.hint.hidden = still || isObserved || !canDragRails(report);
@@ -46,5 +59,12 @@ export class Legend {
     this.measure.element.hidden = controls === 'none' || isObserved || !MEASURED.includes(panel) || report.keys.counted || (panel === 'consumers' && join === 'none') || (panel === 'alignment' && topics === 1) || (panel === 'mapping' && topics === 1 && !hasFewKeys(report));
     this.measure.update(by, words.text('measure.label'), (id) => words.text(id === 'keys' && report.keys.byRow ? 'measure.keys@rows' : `measure.${id}`));
     setAttribute(this.element, 'data-panel', panel);
+  }
+
+  /** Gives each kind of mark that was drawn an entry. */
+  followCharts() {
+    const meanings = this.#charts.meanings(this.#source.charts);
+    if (meanings !== this.#meanings) this.show([...this.#charts.entries(meanings), ...this.#source.remarks]);
+    this.#meanings = meanings;
   }
 }

@@ -35,14 +35,18 @@ export class Parts {
   constructor(context) {
     const { actions, charts, choices, working, signal } = (this.#context = context);
     this.announcer = new Announcer(signal);
-    this.area = new ChartArea(context, () => this.#time);
+    this.area = new ChartArea(
+      context,
+      () => this.#time,
+      () => this.legend.followCharts(),
+    );
     this.records = new RecordsHost(context, () => this.area.draw());
     /** @type {PlanHost} */
     this.plan = new PlanHost(choices, actions.edit, () => this.area.draw(), signal);
     const { edit } = this.plan;
     const say = (/** @type {string} */ text) => this.announcer.say(text);
     this.sentence = new Sentence(context, edit);
-    this.legend = new Legend(choices.measures, edit, signal);
+    this.legend = new Legend(charts, choices.measures, edit, signal);
     /** @type {import('../share/share.js').Sharing} */
     const sharing = {
       ...actions,
@@ -54,6 +58,7 @@ export class Parts {
       svg: (chart, width, height) => charts.svg(chart, { width, height, ratio: 1, time: this.#time }),
       embedSvg: (chart, width, height, dark) =>
         charts.embedSvg(chart, { width, height, ratio: 1, time: this.#time }, dark),
+      entries: (chart, width, height) => charts.exportedEntries(chart, { width, height, ratio: 1, time: this.#time }),
       scene: (link) => charts.scene(link),
       shown: () => this.#shown(),
     };

@@ -27,6 +27,9 @@ async function readCourse(place, language, headers) {
   }
 }
 
+/** The size at which a puzzle's chart is laid out to find its kinds of mark. */
+const CHART = { width: 692, height: 390, ratio: 1, dark: false, gone: -1 };
+
 export class Loader {
   session = new Session(() => {});
 
@@ -67,7 +70,10 @@ export class Loader {
     this.session.evaluate(link, NO_DATA, FIRST_ROWS, () => null);
     const view = /** @type {import('../base/engine.js').View} */ (this.session.view);
     const { language } = this.session.speech;
-    const [{ sentence, charts, issues }, { sign, marks }] = [view.say(language), view.caption(language)];
+    const [{ sentence, charts, issues }, caption] = [view.say(language), view.caption(language)];
+    const { sign, chart, legend, needsLegend } = caption;
+    const options = { ...CHART, labels: this.session.words?.labels(this.session.report) ?? '', captioned: true };
+    const marks = chart && !needsLegend ? [...view.explain(language, view.meanings(chart.id, options)), ...legend] : [];
     const { lead, rest } = sentence;
     return { lead, rest, sign, marks, hasChart: charts.length > 0, issues: issues.map(({ text }) => text) };
   };

@@ -46,8 +46,7 @@ export class Bar {
     this.#store.update(lookup, label, named('lookup'));
     for (const id of missShare ? STORES : []) {
       const share = missShare?.[id] ?? 0;
-      const percent = words.share(share, 1);
-      const rate = id === lookup ? words.text('records.misses', { share: percent }) : percent;
+      const rate = words.text('records.misses', { share: words.share(share, 1) });
       const button = /** @type {HTMLElement} */ (this.#store.buttons.get(id));
       patch(button, [named('lookup')(id), ' ', el('b', { class: share > 0 ? 'off' : 'on' }, rate)]);
     }

@@ -219,8 +219,7 @@ export class ShareBox {
         draw: (canvas, ratio) => this.#stage.picture(id, canvas, width, height, ratio),
         said: {
           title: inLine(lead),
-          // The legend is that of the first chart.
-          ...(chart === charts[0] ? { caption: subject, legend } : { caption: `${title}. ${subject}` }),
+          ...(chart === charts[0] ? { caption: subject, legend: legend() } : { caption: `${title}. ${subject}` }),
           source: [NAME, site && shortAddress(site), preset && words.text(`presets.${preset.id}`)].filter(Boolean).join(' · '),
         },
         description,

@@ -21,7 +21,11 @@ export function exported(now, stage) {
     description: isPrivate ? lead : fix ? `${lead} ${plain(fix.sentence.rest)}` : now.text,
     subject: now.subject(),
     preset: fix ? null : now.preset,
-    legend: said.legend.filter(({ swatch }) => !ONLY_ON_SCREEN.includes(swatch)),
+    /** That of the first chart. */
+    legend() {
+      const marks = now.charts.slice(0, 1).flatMap(({ id, width, height }) => stage.entries(id, width, height));
+      return [...marks, ...said.legend].filter(({ swatch }) => !ONLY_ON_SCREEN.includes(swatch));
+    },
     charts: now.charts,
     tables: said.tables.map((id) => ({ id, title: plain(table(id)?.caption ?? []) })),
     whole,

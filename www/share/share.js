@@ -11,6 +11,7 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @property {(chart: string, canvas: HTMLCanvasElement, width: number, height: number, ratio: number) => void} picture draws without what is pointed at
  * @property {(chart: string, width: number, height: number) => string} svg the same as an SVG document
  * @property {(chart: string, width: number, height: number, dark: boolean) => string} embedSvg the same without a preview
+ * @property {(chart: string, width: number, height: number) => import('../pkg/copartition.js').LegendEntry[]} entries the legend of that picture's marks
  * @property {(link: string) => import('./gif.js').Scene} scene
  * @property {(field: string, text: string) => void} edit
  * @property {(name: string, text?: string) => void} openLesson

@@ -51,6 +51,9 @@ export const SWATCHES = {
   fair: swatch(22, line(22, 'ink', 1.5, [2, 3])),
   tick: swatch(8, { d: 'M4 0v12', stroke: 'ink', width: 2 }),
   hot: box(14, { fill: 'off' }),
+  'hot key': box(14, { fill: 'off' }, { d: 'M2 2h10v8H2z', fill: 'off-strong' }),
+  bucket: box(14, { fill: 'ink3' }),
+  warning: swatch(12, { d: 'M6 1l6 10H0z', fill: 'off' }),
   drawn: box(
     16,
     { stroke: 'edge', width: 1, dash: [3, 2] },

@@ -2,15 +2,17 @@
 
 use alloc::{string::ToString, vec};
 
-use super::model::{Emphasis, Row, RowState, Topic, colors};
+use super::model::{Emphasis, HOT_KEY_INSET, Row, RowState, Topic, paint};
 use crate::{
     chart::{
+        Meaning,
         geometry::Rect,
         hit::Layer,
         number,
         pen::{MEAN_DASH, Pen},
         placement::{LINE_HEIGHT, Space, keep_inside},
         scene::{Font, fast_round},
+        theme::Rgb,
     },
     report::load::hot::Tone,
 };
@@ -22,7 +24,7 @@ const COLUMN_FRACTION: f64 = 0.9;
 const MAX_WIDTH: f64 = 120.0;
 /// Thinner columns have no room for an outline, and would hide their colour.
 const MIN_DISTINCT_WIDTH: f64 = 3.0;
-/// So many hot columns have their share above them.
+/// So many of the tallest columns have their share above them, if they are hot.
 const MAX_SHARES: usize = 5;
 const MARKER_RADIUS: f64 = 4.5;
 
@@ -103,16 +105,19 @@ impl<'a> Columns<'a> {
             }
             let color = match tone {
                 // A column has no room for an outline.
-                Tone::Plain | Tone::BesideHotKey | Tone::Bucket if emphasis >= Emphasis::Selected => theme.ink,
+                Tone::Plain | Tone::Bucket if emphasis >= Emphasis::Selected => theme.ink,
                 Tone::Plain if is_thin => theme.rest,
-                _ => colors(pen, tone).0,
+                _ => paint(pen, tone),
             };
+            if tone == Tone::HotKey && rect.width.min(rect.height) > 4.0 * HOT_KEY_INSET {
+                rect = rect.inset(HOT_KEY_INSET);
+            }
             pen.fill_rect(Rect { y: rect.y.min(rect.bottom() - 1.0), height: rect.height.max(1.0), ..rect }, color);
         };
         match self.part(index, [row.fixed, row.length]) {
             spread if spread.height < 2.0 => {}
             spread if is_thin => pen.fill_rect(spread, theme.line),
-            spread => pen.dashed_outline(spread, theme.edge),
+            spread => pen.dashed_outline(spread, pen.paint(Meaning::Spread)),
         }
         if row.fixed > 0.0 {
             fill(pen, [0.0, row.fixed], row.rest_tone, Emphasis::None);
@@ -124,8 +129,8 @@ impl<'a> Columns<'a> {
         }
     }
 
-    pub fn draw_mean(&self, pen: &mut Pen) {
-        pen.dashed_hline(self.area.x, self.area.right(), self.y(self.topic.mean) + 0.5, 1.0, pen.theme.ink, MEAN_DASH);
+    pub fn draw_mean(&self, pen: &mut Pen, color: Rgb) {
+        pen.dashed_hline(self.area.x, self.area.right(), self.y(self.topic.mean) + 0.5, 1.0, color, MEAN_DASH);
     }
 
     /// Numbers the partitions at a step that fits: 1, 2 or 5 times a power of ten.
@@ -164,7 +169,13 @@ impl<'a> Columns<'a> {
             let column = self.extent(index);
             space.reserve(column);
             if let Some(length) = row.expected {
-                pen.rect(column.center_x(), self.y(length) - 1.0, column.width / 2.0, 2.0, theme.ink);
+                pen.rect(
+                    column.center_x(),
+                    self.y(length) - 1.0,
+                    column.width / 2.0,
+                    2.0,
+                    pen.paint(Meaning::Expected),
+                );
             }
             if let Some(y) = row.previous.map(|length| self.y(length)).filter(|y| (y - self.y(row.length)).abs() >= 1.0)
             {
@@ -182,14 +193,15 @@ impl<'a> Columns<'a> {
                 pen.text_centered(rect.center(), Font::STRONG, theme.on, label);
             }
         }
-        for index in self.topic.busiest_first().into_iter().take(MAX_SHARES) {
+        for (rank, index) in self.topic.busiest_first().into_iter().take(MAX_SHARES).enumerate() {
             let (row, column) = (&self.topic.rows[index], self.extent(index));
             let text = number::percent(row.share, &pen.look.labels);
-            let place = space
-                .line_at((column.center_x(), column.y - LINE_HEIGHT / 2.0 - 1.0), Font::STRONG.text_width(&text) + 2.0);
-            if let Some(rect) = space.claim((row.is_hot || self.topic.leading == Some(index)).then_some(place)) {
-                pen.text_centered(rect.center(), Font::STRONG, if row.is_hot { theme.off } else { theme.ink }, &text);
-            }
+            let (width, y) = (Font::STRONG.text_width(&text) + 2.0, column.y - LINE_HEIGHT / 2.0 - 1.0);
+            let xs = [column.center_x(), column.x + width / 2.0, column.right() - width / 2.0];
+            let places = xs.map(|x| space.line_at((x, y), width));
+            // A label on a lower column would make it seem the next.
+            let Some(rect) = space.claim(places).filter(|_| row.is_hot || rank == 0) else { break };
+            pen.text_centered(rect.center(), Font::STRONG, if row.is_hot { theme.off } else { theme.ink }, &text);
         }
     }
 }

@@ -4,14 +4,18 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{
-    footnotes::{BADGE_WIDTH, Footnotes},
-    model::{Emphasis, Row, RowState, Segment, colors},
-};
+use super::model::{Emphasis, MIN_HEAVY, Row, RowState, Segment, Topic, text_color};
 use crate::{
-    chart::{key_labels, number, pen::Pen, scene::Font, theme::Rgb},
+    chart::{
+        Meaning,
+        footnotes::{BADGE_WIDTH, Footnotes},
+        key_labels, number,
+        pen::Pen,
+        scene::Font,
+        theme::Rgb,
+    },
     order::OrderBy,
-    report::load::hot::Tone,
+    report::load::{HOT, hot::Tone},
     text::labels::fill,
 };
 
@@ -32,6 +36,27 @@ impl Label {
     }
 }
 
+/// The hot key of each topic, and as far as there is `room` the keys with clearly more than the mean of all keys.
+pub(super) fn footnotes<'a>(topics: &[Topic<'a>], room: f64) -> Footnotes<'a> {
+    let mut all = Vec::new();
+    for topic in topics {
+        let keys: u32 = topic.rows.iter().filter_map(|row| row.keys).sum();
+        let least = (HOT / f64::from(keys)).max(MIN_HEAVY * topic.mean_share);
+        for &Segment { id, name, share, .. } in topic.rows.iter().flat_map(|row| &row.segments) {
+            let is_hot = id == topic.headline;
+            all.extend(id.and(name).filter(|_| is_hot || share >= least).map(|name| (is_hot, name, share)));
+        }
+    }
+    all.order_by(|one, other| other.0.cmp(&one.0).then(other.2.total_cmp(&one.2)));
+    let mut footnotes = Footnotes::default();
+    for (is_hot, name, share) in all {
+        if is_hot || footnotes.len() < Footnotes::capacity(room) {
+            footnotes.add(name, share);
+        }
+    }
+    footnotes
+}
+
 /// A row's texts so far, and the number of keys that they name.
 pub(super) struct Labeller<'a> {
     pen: &'a Pen<'a>,
@@ -41,11 +66,13 @@ pub(super) struct Labeller<'a> {
     end: f64,
     pub labels: Vec<Label>,
     pub named: u32,
+    /// The ids of the hot keys whose segments have only their share.
+    with_shares: Vec<Option<u32>>,
 }
 
 impl<'a> Labeller<'a> {
     pub const fn new(pen: &'a Pen, row: &'a Row, width: f64, end: f64) -> Self {
-        Self { pen, row, width, end, labels: Vec::new(), named: 0 }
+        Self { pen, row, width, end, labels: Vec::new(), named: 0, with_shares: Vec::new() }
     }
 
     /// Each segment but the draft, with the pixel at which its text starts and the room for that.
@@ -62,20 +89,38 @@ impl<'a> Labeller<'a> {
         self.labels.iter().map(|label| label.right() + GAP).fold((self.row.length * self.width).round(), f64::max) + GAP
     }
 
-    /// Adds a key's whole name if it fits, with its share if it is hot and that fits too.
+    /// Adds a key's whole name if it fits. A hot key's needs its share, unless its segment has that already.
     fn add_name(&mut self, segment: &Segment, x: f64, room: f64, color: Rgb) -> bool {
-        let is_bold = segment.emphasis > Emphasis::None || matches!(segment.tone, Tone::Hot | Tone::HotKey);
-        let font = if is_bold { Font::STRONG_KEY } else { Font::KEY };
+        let font = if segment.emphasis > Emphasis::None || segment.tone == Tone::HotKey {
+            Font::STRONG_KEY
+        } else {
+            Font::KEY
+        };
         let Some(name) = segment.name.and_then(|name| key_labels::whole(name, font.columns_in(room))) else {
             return false;
         };
-        let with_share = format!("{name} {}", number::percent(segment.share, &self.pen.look.labels));
-        let has_share = segment.tone == Tone::HotKey && font.text_width(&with_share) <= room;
-        let text = if has_share { with_share } else { name.into() };
+        let is_hot = segment.tone == Tone::HotKey;
+        let with_share = is_hot.then(|| format!("{name} {}", self.share(segment)));
+        let alone = || (!is_hot || self.with_shares.contains(&segment.id)).then(|| name.into());
+        let Some(text) = with_share.filter(|text| font.text_width(text) <= room).or_else(alone) else { return false };
         let x = x + ((room - 1.0 - font.text_width(&text)) / 2.0).clamp(0.0, GAP - PADDING);
         self.labels.push(Label { x, text, style: Some((font, color)) });
         self.named += 1;
         true
+    }
+
+    fn share(&self, segment: &Segment) -> String {
+        number::percent(segment.share, &self.pen.look.labels)
+    }
+
+    /// Adds a hot key's share within its segment, if it fits.
+    fn add_share(&mut self, segment: &Segment, x: f64, room: f64) {
+        let text = self.share(segment);
+        if segment.tone == Tone::HotKey && GAP - PADDING + Font::STRONG.text_width(&text) <= room {
+            let style = Some((Font::STRONG, text_color(self.pen, segment.tone)));
+            self.labels.push(Label { x: x + GAP - PADDING, text, style });
+            self.with_shares.push(segment.id);
+        }
     }
 
     /// Adds the names that fit, at most `max_after` of them after the bar. The first is the heaviest key's, and the next a typed one's.
@@ -84,14 +129,15 @@ impl<'a> Labeller<'a> {
         let mut others = Vec::new();
         for (segment, x, room) in self.segments() {
             let may_lead = segment.share >= most || self.named > 0;
-            if !(may_lead && self.add_name(segment, x, room, colors(self.pen, segment.tone).1)) {
+            if !(may_lead && self.add_name(segment, x, room, text_color(self.pen, segment.tone))) {
+                self.add_share(segment, x, room);
                 others.push(segment);
             }
         }
         others.order_by_key(|one| (self.named > 0 || one.share < most, one.emphasis != Emphasis::Followed));
         for segment in others.into_iter().take(max_after) {
             let more = self.more(1).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text));
-            let color = if segment.tone == Tone::HotKey { theme.off } else { theme.ink2 };
+            let color = if segment.tone == Tone::HotKey { theme.color_of(Meaning::HotKey) } else { theme.ink2 };
             if !self.add_name(segment, self.next(), self.end - self.next() - more, color) {
                 break;
             }
@@ -101,20 +147,14 @@ impl<'a> Labeller<'a> {
     /// Adds the badges of the keys that are named below the chart, and the label of the null keys.
     pub fn add_badges(&mut self, footnotes: &Footnotes) {
         for (segment, x, room) in self.segments() {
-            let (color, share) =
-                (colors(self.pen, segment.tone).1, number::percent(segment.share, &self.pen.look.labels));
             if let Some(text) = segment.name.and_then(|name| footnotes.badge(name)) {
-                let at = if room >= BADGE_WIDTH { x } else { self.next() };
+                let (at, taken) = if room >= BADGE_WIDTH { (x, BADGE_WIDTH + PADDING) } else { (self.next(), 0.0) };
                 self.labels.extend((at + BADGE_WIDTH <= self.end).then_some(Label { x: at, text, style: None }));
-                if segment.tone == Tone::HotKey && BADGE_WIDTH + GAP + Font::STRONG.text_width(&share) <= room {
-                    self.labels.push(Label {
-                        x: x + BADGE_WIDTH + GAP,
-                        text: share,
-                        style: Some((Font::STRONG, color)),
-                    });
-                }
+                self.add_share(segment, x + taken, room - taken);
             } else if segment.id.is_none() {
-                self.add_name(segment, x, room, color);
+                self.add_name(segment, x, room, text_color(self.pen, segment.tone));
+            } else {
+                self.add_share(segment, x, room);
             }
         }
     }
@@ -152,7 +192,7 @@ impl<'a> Labeller<'a> {
         let (width, next) = (font.text_width(&text), self.next());
         let on_bar = self.row.stacked().last().map_or(0.0, |(_, [_, end])| end * self.width) + GAP;
         if on_bar + width + PADDING <= self.row.fixed * self.width {
-            return Some(Label { x: on_bar, text, style: Some((font, colors(self.pen, self.row.rest_tone).1)) });
+            return Some(Label { x: on_bar, text, style: Some((font, text_color(self.pen, self.row.rest_tone))) });
         }
         let x = if (next - 1.0..next + width).contains(&mean) { mean + GAP } else { next };
         (x + width <= self.end).then_some(Label { x, text, style: Some((font, color)) })

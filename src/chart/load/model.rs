@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    chart::{Before, key_labels, marked::Role, pen::Pen, side::Side, state::States, theme::Rgb},
+    chart::{Meaning, key_labels, marked::Role, pen::Pen, side::Side, state::States, theme::Rgb},
     order::OrderBy,
     report::{
         Pick, Report,
@@ -16,6 +16,9 @@ use crate::{
 
 /// Among many keys, one with less than this fraction of a bar's mean has no segment.
 pub(super) const MIN_HEAVY: f64 = 0.1;
+
+/// A hot key's segment leaves this much of its partition's colour around it, in CSS pixels.
+pub(super) const HOT_KEY_INSET: f64 = 2.0;
 
 /// The shares at the end of the axis, now and in the previous report.
 pub(super) struct Scale<'a> {
@@ -167,7 +170,7 @@ impl<'a> Topic<'a> {
         }
     }
 
-    /// A topic of the report, with its names, selection and transition.
+    /// A topic of the report, with its names and selection.
     pub fn of(pen: &Pen<'a>, report: &'a Report, side: Side, states: &States<'a>, scale: &Scale<'a>) -> Self {
         let heat = report.heat(side.topic());
         let (load, mut topic) = (heat.load, Self::new(heat, side, scale, report.mapping.has_few_keys));
@@ -197,9 +200,6 @@ impl<'a> Topic<'a> {
             row.segments.insert(position, segment);
         }
         topic.emphasize(states, side, scale);
-        if let Some(before) = pen.before() {
-            topic.move_from(before, side, scale, scale.has_ghosts && pen.look.ghost_report().is_some());
-        }
         topic
     }
 
@@ -227,22 +227,11 @@ impl<'a> Topic<'a> {
         }
     }
 
-    /// Beside a hot key, a badge on another dark segment would seem to mark a second one.
-    pub fn lighten_all_but_hot_keys(topics: &mut [Self]) {
-        let has_hot_key = topics.iter().any(|topic| topic.headline.is_some());
-        for row in
-            topics.iter_mut().flat_map(|one| &mut one.rows).filter(|row| has_hot_key && row.rest_tone == Tone::Hot)
-        {
-            row.rest_tone = Tone::BesideHotKey;
-            row.segments.iter_mut().for_each(|segment| segment.tone = Tone::BesideHotKey);
-        }
-    }
-
     /// Moves each bar back towards its previous length, by the part of the transition that remains. The numbers are the new ones.
-    fn move_from(&mut self, before: &Before, side: Side, scale: &Scale, has_ghosts: bool) {
-        let (previous, progress) = (before.charted_report().load.topic(side.topic()), before.progress);
-        // Quadratic ease-out.
-        let remaining = if (0.0..1.0).contains(&progress) { (1.0 - progress) * (1.0 - progress) } else { 0.0 };
+    pub fn animate(&mut self, pen: &Pen, side: Side, scale: &Scale) {
+        let Some(before) = pen.before() else { return };
+        let has_ghosts = scale.has_ghosts && pen.look.ghost_report().is_some();
+        let (previous, remaining) = (before.charted_report().load.topic(side.topic()), before.remaining());
         let between = |new: f64, old: f64| new + ((old / scale.previous_max).min(1.0) - new) * remaining;
         for row in &mut self.rows {
             let old = previous.bars.get(previous.bar_index(row.partitions[0]));
@@ -256,23 +245,25 @@ impl<'a> Topic<'a> {
         }
     }
 
-    /// The indexes of the rows with any load, the leading one first and then the busiest.
+    /// The indexes of the rows with any load, the busiest first.
     pub fn busiest_first(&self) -> Vec<usize> {
         let mut indexes: Vec<_> = (0..self.rows.len()).filter(|index| self.rows[*index].share > 0.0).collect();
-        let rank = |index: &usize| if self.leading == Some(*index) { f64::INFINITY } else { self.rows[*index].share };
-        indexes.order_by(|one, other| rank(other).total_cmp(&rank(one)));
+        indexes.order_by(|one, other| self.rows[*other].share.total_cmp(&self.rows[*one].share));
         indexes
     }
 
     /// The busiest rows, and whether a selected partition or key has taken the last place.
     pub fn notable_rows(&self, count: usize) -> (Vec<&Row<'a>>, bool) {
-        let mut rows: Vec<_> = self.busiest_first().into_iter().take(count).map(|index| &self.rows[index]).collect();
+        let mut busiest = self.busiest_first();
+        busiest.order_by_key(|index| self.leading != Some(*index));
+        let mut rows: Vec<_> = busiest.into_iter().take(count).map(|index| &self.rows[index]).collect();
         rows.order_by(|one, other| other.share.total_cmp(&one.share));
         let is_shown = |row: &Row| rows.iter().any(|shown| shown.pick == row.pick);
         let urgency = |row: &Row| match (row.emphasis(), row.state) {
             (Emphasis::Draft, _) => 5,
             (_, RowState::Focused) => 4,
-            (Emphasis::Selected, _) => 3,
+            // The hot key keeps the only row, and the selected key is named below the chart.
+            (Emphasis::Selected, _) if count > 1 || self.headline.is_none() => 3,
             (_, RowState::Pinned) => 2,
             (emphasis, _) => u8::from(emphasis == Emphasis::Followed && count > 1 && !is_shown(row)),
         };
@@ -287,14 +278,24 @@ impl<'a> Topic<'a> {
     }
 }
 
-/// The colours of a bar's part, and of text on it.
-pub(super) fn colors(pen: &Pen, tone: Tone) -> (Rgb, Rgb) {
-    let theme = pen.theme;
+/// The colour of a bar's part that is being drawn.
+pub(super) fn paint(pen: &Pen, tone: Tone) -> Rgb {
     match tone {
-        Tone::Hot | Tone::HotKey => (theme.off, theme.text_on_off),
-        // Forced colours have no pale ones.
-        _ if pen.look.forced.is_some() => (theme.rest, theme.rest_text),
-        Tone::BesideHotKey | Tone::Bucket => (theme.off_mid, theme.ink),
-        Tone::Plain => (theme.line2, theme.ink),
+        Tone::Hot => pen.paint(Meaning::HotPartition),
+        Tone::HotKey => pen.paint(Meaning::HotKey),
+        // Forced colours have one grey.
+        Tone::Plain | Tone::Bucket if pen.look.forced.is_some() => pen.theme.rest,
+        Tone::Bucket => pen.paint(Meaning::Bucket),
+        Tone::Plain => pen.theme.line2,
+    }
+}
+
+/// The colour of text on a bar's part.
+pub(super) const fn text_color(pen: &Pen, tone: Tone) -> Rgb {
+    match tone {
+        Tone::Hot | Tone::HotKey => pen.theme.text_on_off,
+        Tone::Plain | Tone::Bucket if pen.look.forced.is_some() => pen.theme.rest_text,
+        Tone::Bucket => pen.theme.surface,
+        Tone::Plain => pen.theme.ink,
     }
 }

@@ -4,13 +4,15 @@ use alloc::{vec, vec::Vec};
 
 use super::{
     TEXT_LINE,
-    footnotes::{Footnotes, draw_badge},
     labels::{GAP, Label, Labeller, PADDING},
+    layout::Place,
     mean_label,
-    model::{Emphasis, MIN_HEAVY, Row, RowState, Topic, colors},
+    model::{Emphasis, HOT_KEY_INSET, MIN_HEAVY, Row, RowState, Topic, paint},
 };
 use crate::{
     chart::{
+        Meaning,
+        footnotes::{Footnotes, draw_badge},
         geometry::Rect,
         hit::{Layer, Shape},
         number,
@@ -18,7 +20,7 @@ use crate::{
         placement::{LINE_HEIGHT, Space},
         scene::Font,
     },
-    report::Pick,
+    report::{Pick, load::hot::Tone},
     text::{distinct::MIN_COLUMNS, labels::fill, shorten::columns},
 };
 
@@ -52,7 +54,8 @@ pub(super) struct Rows<'a> {
 }
 
 impl<'a> Rows<'a> {
-    pub fn new(pen: &Pen, topics: &[Topic], width: f64) -> Self {
+    /// `name_room` stays free after the longest bar.
+    pub fn new(pen: &Pen, topics: &[Topic], width: f64, name_room: f64) -> Self {
         let is_narrow = width < MIN_ROOMY_WIDTH;
         let last_rows = topics.iter().flat_map(|topic| topic.rows.iter().rev().take(2));
         let numbers =
@@ -63,7 +66,8 @@ impl<'a> Rows<'a> {
         let number_width = (numbers.fold(0.0, f64::max) + if is_narrow { 4.0 } else { 14.0 }).ceil();
         let margin = (number_width + least.max(most) + if is_narrow { 9.0 } else { 18.0 + ICON_SIZE }).ceil();
         let end = (width - margin - MARK_STROKE).max(1.0);
-        let scale_width = end - if end < MIN_WIDTH_FOR_NAMES { 0.0 } else { (end * NAMES_FRACTION).round() };
+        let usual_room = if end < MIN_WIDTH_FOR_NAMES { 0.0 } else { (end * NAMES_FRACTION).round() };
+        let scale_width = (end - name_room.max(usual_room)).max(1.0);
         Self { number_width, margin, is_narrow, end, scale_width, badges: None }
     }
 
@@ -94,12 +98,14 @@ impl<'a> Rows<'a> {
     }
 
     /// Every row, below the labels of the mean and the goal. A key is a stop of the keyboard only in the first topic.
-    pub fn draw_all(&self, pen: &mut Pen, topic: &Topic, area: Rect, height: f64, is_first: bool) {
-        self.draw_header(pen, topic, area);
+    pub fn draw_all(&self, pen: &mut Pen, topic: &Topic, place: &Place, height: f64, header: &mut Space) {
+        let area = place.area;
+        self.draw_header(pen, topic, area, header);
         for (index, row) in (0..).zip(&topic.rows) {
             let rect = Rect { y: area.y + HEADER_HEIGHT + height * f64::from(index), height, ..area };
-            pen.hits.add_rect(row.pick, rect, Layer::Back, index);
-            self.draw(pen, topic, row, rect, (is_first && topic.has_few_keys).then_some(index));
+            let keyboard_row = place.first_keyboard_row + index;
+            pen.hits.add_rect(row.pick, rect, Layer::Back, keyboard_row);
+            self.draw(pen, topic, row, rect, (place.index == 0 && topic.has_few_keys).then_some(keyboard_row));
             if row.state == RowState::Focused {
                 pen.focus_ring(rect);
             }
@@ -112,13 +118,15 @@ impl<'a> Rows<'a> {
         self.draw(pen, topic, row, rect, None);
     }
 
-    fn draw_header(&self, pen: &mut Pen, topic: &Topic, area: Rect) {
+    fn draw_header(&self, pen: &mut Pen, topic: &Topic, area: Rect, space: &mut Space) {
         let (theme, plot, y) = (pen.theme, self.plot(area), area.y + TEXT_LINE / 2.0);
-        let (mean, mut space) = (mean_label(pen, topic), Space::new(Rect { height: TEXT_LINE, ..area }));
+        let mean = mean_label(pen, topic);
         let goal = topic.goal.map(|(length, label)| (length, label, Font::STRONG, theme.on));
         for (length, text, font, color) in goal.into_iter().chain([(topic.mean, &*mean, Font::LABEL, theme.ink3)]) {
             let (x, width) = (x_of(plot, length), font.text_width(text) + 2.0 * PADDING);
-            let places = [0.0, -0.5, 0.5].map(|shift| space.line_at((x + shift * (width - 4.0 * PADDING), y), width));
+            // The later places are for a title on the same line.
+            let shifts = [0.0, -0.5, 0.5, 0.75, 1.0, 1.25, 1.5];
+            let places = shifts.map(|shift| space.line_at((x + shift * (width - 4.0 * PADDING), y), width));
             let Some(rect) = space.claim(places) else { continue };
             pen.text_centered(rect.center(), font, color, text);
             let (top, half) = (area.y + TEXT_LINE, POINTER_SIZE.min(area.right() - x));
@@ -189,17 +197,17 @@ fn span(plot: Rect, [start, end]: [f64; 2]) -> Rect {
 fn draw_bar(pen: &mut Pen, row: &Row, plot: Rect, keyboard_row: Option<u32>) {
     let (fixed, spread) = (span(plot, [0.0, row.fixed]), span(plot, [row.fixed, row.length]));
     if spread.width >= MARK_STROKE {
-        pen.dashed_outline(spread, pen.theme.edge);
+        pen.dashed_outline(spread, pen.paint(Meaning::Spread));
     }
-    let rest_color = colors(pen, row.rest_tone).0;
     if row.fixed > 0.0 {
-        pen.fill_rect(Rect { width: fixed.width.max(1.0), ..fixed }, rest_color);
+        pen.fill_rect(Rect { width: fixed.width.max(1.0), ..fixed }, paint(pen, row.rest_tone));
     }
     let mut selected = Vec::new();
     for (segment, ends) in row.stacked() {
-        let (rect, color) = (span(plot, ends), colors(pen, segment.tone).0);
-        if color != rest_color && rect.width > 0.0 {
-            pen.fill_rect(rect, color);
+        let rect = span(plot, ends);
+        let has_frame = segment.tone == Tone::HotKey && rect.width > 4.0 * HOT_KEY_INSET;
+        if segment.tone != row.rest_tone && rect.width > 0.0 {
+            pen.fill_rect(if has_frame { rect.inset(HOT_KEY_INSET) } else { rect }, paint(pen, segment.tone));
         }
         if segment.emphasis == Emphasis::Selected {
             selected.push(Rect { width: rect.width.max(1.0), ..rect });
@@ -242,7 +250,7 @@ fn draw_marks(pen: &mut Pen, topic: &Topic, row: &Row, plot: Rect, labels: &[Lab
     }
     if let Some(tick) = row.expected.and_then(|length| pieces(length).pop()) {
         let height = tick.height.min(plot.height / 2.0).round();
-        pen.fill_rect(Rect { y: tick.bottom() - height, height, ..tick }, pen.theme.ink);
+        pen.fill_rect(Rect { y: tick.bottom() - height, height, ..tick }, pen.paint(Meaning::Expected));
     }
     for piece in
         row.previous.filter(|length| (length - row.length).abs() * plot.width >= 1.0).into_iter().flat_map(pieces)

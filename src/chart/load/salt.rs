@@ -4,6 +4,7 @@ use alloc::string::String;
 
 use crate::{
     chart::{
+        Meaning,
         geometry::Rect,
         number,
         pen::{MEAN_DASH, Pen},
@@ -16,6 +17,7 @@ use crate::{
 
 const BAR_FRACTION: f64 = 0.78;
 const MARKER_SIZE: f64 = 7.0;
+const CHOSEN_STROKE: f64 = 2.0;
 const LABEL_GAP: f64 = 4.0;
 
 /// Draws the first `count` bars, in equal parts of the width.
@@ -31,13 +33,16 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, count: u32) {
         let center = pitch * (f64::from(buckets) - 0.5);
         let bar = Rect::snapped(center - pitch * BAR_FRACTION / 2.0, y(share), pitch * BAR_FRACTION, height - y(share));
         space.reserve(bar);
-        let color = match (share >= limit, buckets == chosen) {
-            (true, true) => theme.off,
-            (true, false) if pen.look.forced.is_none() => theme.off_mid,
+        let is_chosen = buckets == chosen;
+        let color = match (share >= limit, is_chosen) {
+            (true, _) => pen.paint(Meaning::HotPartition),
             (false, true) => theme.on,
-            _ => theme.line2,
+            (false, false) => theme.line2,
         };
         pen.fill_rect(bar, color);
+        if is_chosen && bar.width.min(bar.height) > 2.0 * CHOSEN_STROKE {
+            pen.outline(bar, CHOSEN_STROKE, theme.ink);
+        }
         if Some(buckets) == lowest {
             let marker =
                 Rect::centered((center, (bar.y - MARKER_SIZE).max(MARKER_SIZE / 2.0)), MARKER_SIZE, MARKER_SIZE);

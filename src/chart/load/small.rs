@@ -42,7 +42,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, sides: &[Side], states: &S
                 }
             }
         } else if topic.leading.is_some() {
-            columns.draw_mean(pen);
+            columns.draw_mean(pen, pen.theme.ink);
         }
         pen.text_left((0.0, area.bottom() - Font::STRONG.size() / 2.0), Font::STRONG, pen.theme.ink3, side.letter());
         if !has_one_axis {

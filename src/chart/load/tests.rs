@@ -34,7 +34,7 @@ fn texts(report: &Report, look: &Look) -> Vec<String> {
 /// The hot key's segment of its bar.
 fn hot_segment(report: &Report, look: &Look) -> Rect {
     let hot = |mark| match mark {
-        Mark::Rect { rect, color } if color == Theme::LIGHT.off => Some(rect),
+        Mark::Rect { rect, color } if color == Theme::LIGHT.off_strong => Some(rect),
         _ => None,
     };
     marks(report, look).into_iter().find_map(hot).expect("a hot key")

@@ -7,8 +7,10 @@ use alloc::{
     string::{String, ToString},
 };
 
+use super::model::HOT_KEY_INSET;
 use crate::{
     chart::{
+        Meaning,
         geometry::Rect,
         hit::Layer,
         marked::Role,
@@ -63,7 +65,8 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         .clamp(2.0, MAX_MARK_WIDTH / f64::from(stack));
     let mark_gap = if pitch_x.min(pitch_y) > SMALL_MARK_PITCH { 2.0 } else { 1.0 };
     let mean_x = left + pitch_x * units.mean / f64::from(stack) - mark_gap / 2.0;
-    let marked_color = if report.load.a.all_traffic().has_hot_key() { theme.off } else { theme.ink };
+    let heat = report.heat(Side::A.topic());
+    let marked = if heat.load.has_hot_key() { Meaning::HotKeyRecord } else { Meaning::MarkedRecord };
     let yours = states.marked_keys().into_iter().find(|marked| marked.role == Role::Draft);
 
     if !is_titled {
@@ -77,10 +80,21 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         if states.is_selected(&pick) {
             pen.fill_rect(row, theme.sunken);
         }
-        for record in 0..partition.records {
+        let place = |record: u32| {
             let (x, y) = (left + pitch_x * f64::from(record / stack), marks.y + pitch_y * f64::from(record % stack));
-            let color = if record < partition.marked { marked_color } else { theme.line2 };
-            pen.rect(x, y, pitch_x - mark_gap, pitch_y - mark_gap, color);
+            Rect::new(x, y, pitch_x - mark_gap, pitch_y - mark_gap)
+        };
+        let is_hot = heat.is_hot(number as usize);
+        for record in partition.marked..partition.records {
+            pen.fill_rect(place(record), pen.paint(if is_hot { Meaning::HotPartition } else { Meaning::Record }));
+        }
+        // The partition's colour frames the marked records.
+        let inset = if is_hot { ((pitch_x.min(pitch_y) - mark_gap) / 5.0).floor().min(HOT_KEY_INSET) } else { 0.0 };
+        for record in (0..partition.marked).filter(|_| inset > 0.0) {
+            pen.fill_rect(place(record), theme.color_of(Meaning::HotPartition));
+        }
+        for record in 0..partition.marked {
+            pen.fill_rect(place(record).inset(inset), pen.paint(marked));
         }
         pen.dashed_path(&[(mean_x, marks.y), (mean_x, row.bottom())], MEAN_STROKE, theme.ink, MEAN_DASH);
 

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     chart::{
+        Meaning,
         geometry::Rect,
         hit::Layer,
         marked::Role,
@@ -135,8 +136,11 @@ impl<'a> Bars<'a> {
         let y = (row.area.center_y() - thickness / 2.0).floor();
         let PartitionFlow { matching, missing, undecided } = row.flow;
         let mut offset = RAIL_GAP;
-        for (amount, color) in [(matching, theme.on), (missing, theme.off), (undecided, theme.rest)] {
+        let parts =
+            [(matching, Some(Meaning::MatchingBar)), (missing, Some(Meaning::MismatchedBar)), (undecided, None)];
+        for (amount, meaning) in parts {
             if amount.get(measure) > 0 {
+                let color = meaning.map_or(theme.rest, |meaning| pen.paint(meaning));
                 let length = (flows.share(amount, measure) * self.scale).max(MIN_LENGTH);
                 pen.rect(self.lanes.rail_x(side) + side.select(-offset - length, offset), y, length, thickness, color);
                 offset += length + PART_GAP;

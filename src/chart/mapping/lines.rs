@@ -15,7 +15,7 @@ use self::{
 use super::lanes::Lanes;
 use crate::{
     chart::{
-        Look,
+        Look, Meaning,
         geometry::{Point, Rect, curve},
         hit::{Layer, Shape},
         key_labels,
@@ -167,15 +167,15 @@ fn mark_scale(lanes: &Lanes) -> f64 {
 }
 
 /// Ink for the reader's key, grey for a stub, the success colour for a match, and the problem colour for a mismatch.
-fn outcome_color(pen: &Pen, line: &Line) -> Rgb {
+fn outcome_color(pen: &Pen, lanes: &Lanes, line: &Line) -> Rgb {
     if line.is_yours() {
         pen.theme.ink
     } else if line.stub_side().is_some() {
         pen.theme.ink3
     } else if line.is_match() {
-        pen.theme.on
+        pen.paint(if lanes.is_crowded { Meaning::MatchingLine } else { Meaning::MatchingLineWithDot })
     } else {
-        pen.theme.off
+        pen.paint(if lanes.is_crowded { Meaning::MismatchedLine } else { Meaning::MismatchedDashesWithDiamond })
     }
 }
 
@@ -189,7 +189,7 @@ fn draw_glow(pen: &mut Pen, lanes: &Lanes, line: &Line) {
 
 /// One of many lines. A mismatch without a name is pale, unless forced colours leave only the dashes to tell it.
 fn draw_counted_line(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line) {
-    let (mut color, ends @ [from, to]) = (outcome_color(pen, line), line.ends(lanes));
+    let (mut color, ends @ [from, to]) = (outcome_color(pen, lanes, line), line.ends(lanes));
     let stroke = stroke_width(lanes, report, line);
     if line.is_match() || line.has_row[Side::A] || line.stub_side().is_some() || pen.look.forced.is_some() {
         draw_line(pen, lanes, line, stroke);
@@ -203,7 +203,7 @@ fn draw_counted_line(pen: &mut Pen, lanes: &Lanes, report: &Report, line: &Line)
 }
 
 fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
-    let color = outcome_color(pen, line);
+    let color = outcome_color(pen, lanes, line);
     let ends = line.ends(lanes);
     let [from, to] = ends;
     let is_horizontal = from.1.to_bits() == to.1.to_bits();
@@ -226,7 +226,7 @@ fn draw_line(pen: &mut Pen, lanes: &Lanes, line: &Line, stroke: f64) {
 
 /// A line starts with a dot. It ends with a larger dot for a match, or a diamond for a mismatch.
 fn draw_end_markers(pen: &mut Pen, lanes: &Lanes, line: &Line) {
-    let (color, halo, scale) = (outcome_color(pen, line), pen.theme.surface, mark_scale(lanes));
+    let (color, halo, scale) = (outcome_color(pen, lanes, line), pen.theme.surface, mark_scale(lanes));
     let ends = line.ends(lanes);
     let mut dot = |center: Point, radius: f64| {
         pen.circle(center, (radius + CIRCLE_HALO) * scale, halo);
@@ -362,7 +362,7 @@ fn draw_tooltips(pen: &mut Pen, lanes: &Lanes, report: &Report, key_lines: &[Lin
         let tooltip = Tooltip {
             name: &key_labels::fit(report, key_labels::in_topic(line.key, Side::A), key_columns),
             value: &value,
-            color: outcome_color(pen, line),
+            color: outcome_color(pen, lanes, line),
             has_focus_ring: states.is_focused(&line.pick()),
         };
         previous = Some(pen.tooltip((x, y), tooltip));

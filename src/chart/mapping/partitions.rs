@@ -247,7 +247,10 @@ fn draw_keys(
             State::Plain if states.is_typed(word.key_id) => (Font::STRONG_KEY, theme.ink),
             State::Plain if report.keys.distinct > 1 => (Font::KEY, theme.ink),
             // Highlighted, or the topic's only key.
-            _ => (Font::STRONG_KEY, theme.on),
+            _ => {
+                pen.outline(region, 1.0, theme.ink);
+                (Font::STRONG_KEY, theme.ink)
+            }
         };
         pen.text_left((x, region.center_y()), font, color, &word.text);
         if states.is_focused(&pick) {

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::{
     chart::{
+        Meaning,
         geometry::{Point, Rect, curve},
         key_labels, number,
         pen::{Pen, SHORT_MISMATCH_DASH},
@@ -115,7 +116,9 @@ fn annotate(pen: &mut Pen, side: Side, (x, y): Point, color: Rgb, text: &str) {
 
 /// Returns the line's colour. `is_match` is `None` with one topic.
 fn draw_line(pen: &mut Pen, from: Point, to: Point, is_match: Option<bool>) -> Rgb {
-    let color = is_match.map_or(pen.theme.ink3, |is_match| if is_match { pen.theme.on } else { pen.theme.off });
+    let color = is_match.map_or(pen.theme.ink3, |is_match| {
+        pen.paint(if is_match { Meaning::MatchingLine } else { Meaning::MismatchedDashes })
+    });
     if is_match == Some(true) {
         pen.path([from, to].into(), MATCH_STROKE, color);
     } else {

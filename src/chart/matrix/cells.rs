@@ -1,7 +1,6 @@
 //! The Matrix chart for few partitions: a grid with topic A's partitions as rows and topic B's as columns.
 //!
-//! Up to 40 keys, every cell has their [`Names`], or else every cell has a mark for each. With more, it shows its only key or its number of keys.
-//! Lengths are in CSS pixels.
+//! With more than 40 keys, a cell has one [`summary`] of them. Lengths are in CSS pixels.
 
 use alloc::{
     format,
@@ -15,16 +14,14 @@ use super::{
         COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_bracket, draw_letters, draw_titles,
         draw_tooltip,
     },
-    marks,
-    names::Names,
+    marks::{self, KeyMark, Shape, Sizes, Text},
 };
 use crate::{
     chart::{
+        Meaning,
         geometry::{Rect, clamp},
         hit::Layer,
-        key_labels,
-        marked::PILL_HEIGHT,
-        number,
+        key_labels, number,
         pen::Pen,
         scene::Font,
         side::Side,
@@ -32,6 +29,7 @@ use crate::{
     },
     copartition::Cell,
     report::{KeyRow, Pick, Report},
+    scenario::Measure,
     text::Labels,
 };
 
@@ -57,7 +55,7 @@ const HIGHLIGHT_STROKE: f64 = 2.0;
 const HEAVY_SHARE: f64 = 0.2;
 const HEAVY_FRACTION_OF_LARGEST: f64 = 0.6;
 
-struct Grid {
+pub(super) struct Grid {
     left: f64,
     top: f64,
     column_pitch: f64,
@@ -67,7 +65,7 @@ struct Grid {
 }
 
 impl Grid {
-    fn new(pen: &Pen, report: &Report, height: f64) -> Self {
+    pub fn new(pen: &Pen, report: &Report, height: f64) -> Self {
         let (rows, columns) = (report.settings.a.partitions, report.settings.b.partitions);
         let (left, top, margin_bottom) = if pen.is_small {
             (SMALL_MARGIN_LEFT, CELL_GAP, SMALL_MARGIN_BOTTOM)
@@ -82,7 +80,7 @@ impl Grid {
         Self { left, top, column_pitch, row_pitch, rows, columns }
     }
 
-    fn cell(&self, row: u32, column: u32) -> Rect {
+    pub fn cell(&self, row: u32, column: u32) -> Rect {
         Rect {
             x: self.left + f64::from(column) * self.column_pitch,
             y: self.top + f64::from(row) * self.row_pitch,
@@ -96,41 +94,31 @@ impl Grid {
     }
 }
 
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let (mut grid, cells) = (Grid::new(pen, report, pen.look.height), &report.alignment.cells);
-    let has_keys = report.has_key_marks() && !pen.is_small;
-    let names = |cell: &Cell| Names::new(pen, report, cell, grid.cell(cell.a, cell.b));
-    let names: Option<Vec<_>> = has_keys.then(|| cells.iter().map(names).collect()).flatten();
-    if has_keys && names.is_none() {
-        // A selected key's label goes below the grid if the marks leave it no other place.
-        grid = Grid::new(pen, report, pen.look.height - PILL_HEIGHT);
-    }
+/// Draws what is behind the marks, and adds the hit regions.
+pub(super) fn draw_grid(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
+    let cells = &report.alignment.cells;
     let area = grid.cell(0, 0).union(grid.cell(grid.rows - 1, grid.columns - 1));
     if pen.is_small {
         draw_letters(pen, area);
     } else {
         draw_titles(pen, report);
-        draw_partition_numbers(pen, &grid);
+        draw_partition_numbers(pen, grid);
         draw_bracket(pen, report, &|a, b| grid.cell(a, b));
     }
-    draw_empty_grid(pen, &grid, report);
-    draw_ghosts(pen, &grid, cells);
-    draw_cells(pen, &grid, report, states);
-    for names in names.iter().flatten() {
-        names.draw(pen, states);
-    }
-    for cell in cells.iter().filter(|_| report.has_key_marks() && names.is_none()) {
-        marks::draw_countable(pen, cell, grid.cell(cell.a, cell.b));
-    }
+    draw_empty_grid(pen, grid, report);
+    draw_ghosts(pen, grid, cells);
+    draw_cells(pen, grid, report, states);
     if !pen.is_small {
-        add_hit_regions(pen, &grid, cells, states);
+        add_hit_regions(pen, grid, cells, states);
     }
+}
+
+pub(super) fn draw_tooltips(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
     if !grid.has_room_for_text() {
-        for cell in cells.iter().filter(|cell| states.is_hovered(&pick(cell))) {
+        for cell in report.alignment.cells.iter().filter(|cell| states.is_hovered(&pick(cell))) {
             draw_tooltip(pen, report, cell, grid.cell(cell.a, cell.b), &format!("{} → {}", cell.a, cell.b));
         }
     }
-    marks::draw_marked_keys(pen, report, states, area, names.as_deref(), &|a, b| grid.cell(a, b));
 }
 
 fn pick(cell: &Cell) -> Pick {
@@ -162,6 +150,8 @@ fn draw_empty_grid(pen: &mut Pen, grid: &Grid, report: &Report) {
     if has_diagonal_line(pen, report) {
         let last = grid.rows.min(grid.columns) - 1;
         marks::draw_diagonal_line(pen, grid.cell(0, 0), grid.cell(last, last));
+    } else if !has_marks(report) {
+        pen.paint(Meaning::MatchingCell);
     }
 }
 
@@ -181,15 +171,16 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
     let share = |cell: &Cell| report.alignment.share_of(cell, report.settings.by);
     let largest_mismatch = cells.iter().filter(|cell| cell.a != cell.b).map(share).fold(0.0, f64::max);
     let min_heavy_share = HEAVY_SHARE.min(HEAVY_FRACTION_OF_LARGEST * largest_mismatch);
-    let is_countable = report.has_key_marks();
+    let has_marks = has_marks(report);
     for cell in cells {
         let (rect, state, is_match) = (grid.cell(cell.a, cell.b), states.pair(cell.a, cell.b), cell.a == cell.b);
         let (background, border) = if is_match {
             (theme.on_mid, theme.on)
-        } else if share(cell) >= min_heavy_share && !is_countable {
-            (theme.off_mid, theme.off)
-        } else {
+        } else if has_marks {
             (theme.off_tint, theme.off)
+        } else {
+            let heavy = pen.paint(Meaning::MismatchedCell);
+            (if share(cell) >= min_heavy_share { heavy } else { theme.off_tint }, theme.off)
         };
         pen.fill_rect(rect, background);
         if state.is_highlighted() {
@@ -203,16 +194,49 @@ fn draw_cells(pen: &mut Pen, grid: &Grid, report: &Report, states: &States) {
         if states.is_focused(&pick(cell)) {
             pen.focus_ring(rect.outset(FOCUS_OUTSET));
         }
-        if !is_countable && !pen.is_small && grid.has_room_for_text() {
-            let (width, labels) = (rect.width - TEXT_PADDING, &pen.look.labels);
-            if let Some((key, text)) = cell_name(report, cell, width, labels) {
-                let font = if states.is_typed(key.id) { Font::STRONG_KEY } else { Font::KEY };
-                pen.text_centered(rect.center(), font, theme.ink, &text);
-            } else if let Some(text) = cell_count(report, cell, width, labels) {
-                pen.text_centered(rect.center(), Font::STRONG, theme.ink, &text);
-            }
-        }
     }
+}
+
+/// Whether marks show the cells' amounts. Otherwise their tints do.
+fn has_marks(report: &Report) -> bool {
+    report.has_key_marks() || Sizes::new(report, 0.0).is_some()
+}
+
+/// A cell's only key or its amount, after a mark for its traffic if the chart measures that.
+pub(super) fn summary<'a>(
+    pen: &Pen,
+    report: &'a Report,
+    states: &States,
+    grid: &Grid,
+    cell: &Cell,
+    sizes: Option<Sizes>,
+) -> Option<KeyMark<'a>> {
+    let (rect, labels) = (grid.cell(cell.a, cell.b), &pen.look.labels);
+    let share = report.alignment.share_of(cell, Measure::Traffic);
+    let radius = sizes.map(|sizes| sizes.radius(share));
+    let mark_width = radius.map_or(0.0, |radius| 2.0 * radius + CELL_GAP);
+    let width = if pen.is_small || !grid.has_room_for_text() { 0.0 } else { rect.width - TEXT_PADDING - mark_width };
+    let (key, font, text) = match (width > 0.0).then(|| cell_name(report, cell, width, labels)).flatten() {
+        Some((key, text)) => {
+            (Some(key), if states.is_typed(key.id) { Font::STRONG_KEY } else { Font::KEY }, Some(text))
+        }
+        None if radius.is_some() => (
+            None,
+            Font::LABEL,
+            Some(number::percent(share, labels)).filter(|text| Font::LABEL.text_width(text) <= width),
+        ),
+        None => (None, Font::STRONG, (width > 0.0).then(|| cell_count(report, cell, width, labels)).flatten()),
+    };
+    let shift = radius.and(text.as_ref()).map_or(0.0, |text| f64::midpoint(CELL_GAP, font.text_width(text)));
+    let text =
+        text.map(|text| Text { indent: radius.map(|radius| radius + CELL_GAP), font, color: pen.theme.ink, text });
+    (radius.is_some() || text.is_some()).then(|| KeyMark {
+        key,
+        is_match: cell.a == cell.b,
+        center: (rect.center_x() - shift, rect.center_y()),
+        shape: radius.map_or(Shape::None, Shape::Sized),
+        text,
+    })
 }
 
 /// A cell's only key, or `bob +2` for a typed key. `None` if it has no such key, or no room for it.

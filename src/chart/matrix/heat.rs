@@ -18,6 +18,7 @@ use super::{
 };
 use crate::{
     chart::{
+        Meaning,
         geometry::{Rect, clamp},
         hit::{FIRST_KEYBOARD_ROW, Layer},
         number,
@@ -27,7 +28,7 @@ use crate::{
         side::Side,
         state::{State, States},
         surface::Heat,
-        theme::{Rgb, Theme},
+        theme::Rgb,
     },
     copartition::Cell,
     report::{MAX_LINES, Pick, Report},
@@ -137,26 +138,26 @@ fn label_width(report: &Report, partitions: u32) -> f64 {
     Font::LABEL.text_width(&group_label(partitions.saturating_sub(group_size), group_size, partitions)) + LABEL_PADDING
 }
 
-struct Plot {
+pub(super) struct Plot {
     area: Rect,
     rows: Axis,
     columns: Axis,
 }
 
 impl Plot {
-    fn new(pen: &Pen, report: &Report) -> Self {
+    pub fn new(pen: &Pen, report: &Report, height: f64) -> Self {
         let (left, top, margin_bottom) = if pen.is_small {
             (SMALL_MARGIN_LEFT, SMALL_MARGIN_TOP, SMALL_MARGIN_BOTTOM)
         } else {
             (label_width(report, report.settings.a.partitions).ceil().max(MIN_MARGIN_LEFT), MARGIN_TOP, MARGIN_BOTTOM)
         };
-        let rows = Axis::new(report, Side::A, top, pen.look.height - top - margin_bottom);
+        let rows = Axis::new(report, Side::A, top, height - top - margin_bottom);
         let columns = Axis::new(report, Side::B, left, pen.look.width - left - MARGIN_RIGHT);
         Self { area: Rect::new(left, top, columns.length, rows.length), rows, columns }
     }
 
     /// The area of the tile that contains partition `a` of topic A and partition `b` of topic B.
-    fn tile(&self, a: u32, b: u32) -> Rect {
+    pub fn tile(&self, a: u32, b: u32) -> Rect {
         let ((x, width), (y, height)) = (self.columns.span(b), self.rows.span(a));
         Rect { x, y, width, height }
     }
@@ -167,34 +168,30 @@ impl Plot {
     }
 }
 
-pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) {
-    let plot = Plot::new(pen, report);
+/// Draws what is behind the marks, and adds the hit regions.
+pub(super) fn draw_plot(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     if report.has_key_marks() {
-        draw_keys(pen, &plot, report);
+        draw_empty(pen, plot, report);
     } else {
-        draw_bitmap(pen, &plot, report, states);
+        draw_bitmap(pen, plot, report, states);
         // In a small chart, the outline would look like two more diagonals of tiles.
         if !pen.is_small {
-            draw_diagonal(pen, &plot);
+            draw_diagonal(pen, plot);
         }
-        draw_dots(pen, &plot, report, states);
+        draw_dots(pen, plot, report, states);
     }
     if pen.is_small {
         draw_letters(pen, plot.area);
     } else {
         draw_titles(pen, report);
-        draw_partition_labels(pen, &plot, report);
+        draw_partition_labels(pen, plot, report);
         draw_bracket(pen, report, &|a, b| plot.tile(a, b));
-        add_hit_regions(pen, &plot, report);
+        add_hit_regions(pen, plot, report);
     }
-    if !states.is_idle() {
-        draw_selection(pen, &plot, report, states);
-    }
-    marks::draw_marked_keys(pen, report, states, plot.area, None, &|a, b| plot.tile(a, b));
 }
 
-/// A mark for each of a few keys, over an empty grid with its diagonal.
-fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
+/// An empty grid with its diagonal, for the marks of a few keys.
+fn draw_empty(pen: &mut Pen, plot: &Plot, report: &Report) {
     let last = plot.rows.partitions.min(plot.columns.partitions) - 1;
     let empty = vec![pen.theme.chrome; (plot.rows.bins * plot.columns.bins) as usize];
     pen.heat_map(plot.area, plot.columns.bins, empty, pen.theme.chrome);
@@ -202,9 +199,6 @@ fn draw_keys(pen: &mut Pen, plot: &Plot, report: &Report) {
         marks::draw_diagonal_line(pen, plot.tile(0, 0), plot.tile(last, last));
     } else {
         draw_diagonal(pen, plot);
-    }
-    for cell in &report.alignment.cells {
-        marks::draw_countable(pen, cell, plot.tile(cell.a, cell.b));
     }
 }
 
@@ -222,7 +216,7 @@ fn draw_bitmap(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
         if shown_shares.get(index).is_some_and(|shown| share > *shown) {
             let state = if is_idle { State::Plain } else { states.pair(cell.a, cell.b) };
             shown_shares[index] = share;
-            colors[index] = cell_color(&pen.theme, cell, if largest > 0.0 { share / largest } else { 0.0 }, state);
+            colors[index] = cell_color(pen, cell, if largest > 0.0 { share / largest } else { 0.0 }, state);
         }
     }
     pen.heat_map(plot.area, plot.columns.bins, colors, background);
@@ -242,14 +236,16 @@ fn draw_dots(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     }
     for cell in cells {
         let radius = full_radius * report.alignment.share_of(cell, report.settings.by).sqrt();
-        let color = cell_color(&pen.theme, cell, 1.0, states.pair(cell.a, cell.b));
+        let color = cell_color(pen, cell, 1.0, states.pair(cell.a, cell.b));
         pen.circle(plot.tile(cell.a, cell.b).center(), radius.max(MIN_RADIUS), color);
     }
 }
 
 /// Interpolates between a pale and a full colour. `relative_share` is the cell's share divided by the largest, 0 to 1.
-fn cell_color(theme: &Theme, cell: &Cell, relative_share: f64, state: State) -> Rgb {
-    let (pale, full) = if cell.a == cell.b { (theme.on_mid, theme.on) } else { (theme.off_mid, theme.off) };
+fn cell_color(pen: &Pen, cell: &Cell, relative_share: f64, state: State) -> Rgb {
+    let (meaning, full) =
+        if cell.a == cell.b { (Meaning::MatchingCell, pen.theme.on) } else { (Meaning::MismatchedCell, pen.theme.off) };
+    let pale = pen.paint(meaning);
     match state {
         State::Pinned | State::Hover => full,
         State::Plain => pale.mix(full, MIN_INTENSITY + (1.0 - MIN_INTENSITY) * relative_share),
@@ -322,7 +318,7 @@ fn add_hit_regions(pen: &mut Pen, plot: &Plot, report: &Report) {
 }
 
 /// Outlines the hovered, focused and pinned cells, rows and columns, and shows the hovered cell's tooltip.
-fn draw_selection(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
+pub(super) fn draw_selection(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
     let cells = &report.alignment.cells;
     // Only the cell of a selected pair gets a ring. A selected partition has its whole row or column outlined below.
     let is_selected_pair = |cell: &&Cell| states.is_pair_selection(states.pair(cell.a, cell.b));

@@ -1,39 +1,139 @@
 //! Single keys in both layouts of the Matrix chart: a dot for a match, and a diamond for a mismatch. Lengths are in CSS pixels.
 
-use super::names::Names;
+use alloc::{string::String, vec::Vec};
+
 use crate::{
     chart::{
+        Meaning,
         geometry::{Point, Rect, clamp},
-        marked::{PILL_HEIGHT, Role},
+        marked::PILL_HEIGHT,
         number,
         pen::Pen,
-        placement::{Space, keep_inside},
-        scene::Font,
-        side::Side,
-        state::States,
+        scene::{Anchor, Font},
         theme::Rgb,
     },
     copartition::Cell,
     report::{KeyRow, Report},
+    scenario::Measure,
 };
 
 const MIN_RADIUS: f64 = 2.0;
-const MIN_DRAFT_RADIUS: f64 = 3.5;
-const MAX_RADIUS: f64 = 4.5;
-/// Gives a dot about the area of a diamond.
-const DOT_SCALE: f64 = 0.75;
+pub(super) const MIN_DRAFT_RADIUS: f64 = 3.5;
+pub(super) const MAX_RADIUS: f64 = 4.5;
+/// Gives a dot the area of a diamond.
+const DOT_SCALE: f64 = 0.8;
 /// From one large mark to the next.
 const LARGE_PITCH: f64 = 18.0;
 pub(super) const NAME_HEIGHT: f64 = 13.0;
 /// For the mark before a name.
 pub(super) const NAME_INDENT: f64 = 10.0;
 const DIAGONAL_STROKE: f64 = 2.0;
-const HALO: f64 = 1.5;
-const RING_STROKE: f64 = 2.0;
-/// The minimum width and height of the ring around a selected key's cell.
-const MIN_RING_SIZE: f64 = 10.0;
 
-fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rgb) {
+/// The range of the largest mark by traffic, which may exceed a tiny cell.
+const LARGEST_RADIUS: [f64; 2] = [9.0, 22.0];
+const SMALL_LARGEST_RADIUS: [f64; 2] = [5.0, 9.0];
+/// A lighter key never has the largest mark.
+const MIN_LARGEST_SHARE: f64 = 0.25;
+/// Between marks of different sizes.
+const GAP: f64 = 2.0;
+
+/// The radii of marks whose area follows their share of the traffic.
+#[derive(Clone, Copy)]
+pub(super) struct Sizes {
+    largest_radius: f64,
+    largest_share: f64,
+}
+
+impl Sizes {
+    /// `None` unless the chart measures the traffic of weighted keys.
+    pub fn new(report: &Report, largest_radius: f64) -> Option<Self> {
+        let Report { alignment, keys, settings, .. } = report;
+        (settings.by == Measure::Traffic && report.has_weights() && !keys.has_only_record_counts).then(|| {
+            let largest = if report.has_key_marks() {
+                keys.rows.first().and_then(|key| key.share).unwrap_or(0.0)
+            } else {
+                alignment.cells.iter().map(|cell| alignment.share_of(cell, Measure::Traffic)).fold(0.0, f64::max)
+            };
+            Self { largest_radius, largest_share: largest.max(MIN_LARGEST_SHARE) }
+        })
+    }
+
+    /// The same with the largest mark that a cell has room for.
+    pub fn in_cell(pen: &Pen, report: &Report, cell: Rect) -> Option<Self> {
+        let [least, most] = if pen.is_small { SMALL_LARGEST_RADIUS } else { LARGEST_RADIUS };
+        Self::new(report, clamp(cell.width.min(cell.height) / 2.0 - 1.0, least, most))
+    }
+
+    pub fn radius(self, share: f64) -> f64 {
+        let least = clamp(self.largest_radius / 3.0, MIN_RADIUS, MIN_DRAFT_RADIUS);
+        (self.largest_radius * (share / self.largest_share).sqrt()).max(least)
+    }
+}
+
+/// A mark, a text or both.
+pub(super) struct KeyMark<'a> {
+    /// `None` if it stands for several keys.
+    pub key: Option<&'a KeyRow>,
+    pub is_match: bool,
+    pub center: Point,
+    pub shape: Shape,
+    pub text: Option<Text>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Shape {
+    None,
+    /// With this radius, like all others.
+    Plain(f64),
+    /// With this radius, which follows its share.
+    Sized(f64),
+    /// Too many keys to tell apart, in this width and height.
+    Block(f64, f64),
+}
+
+pub(super) struct Text {
+    /// From the mark's centre to its start; `None` centres it.
+    pub indent: Option<f64>,
+    pub font: Font,
+    pub color: Rgb,
+    pub text: String,
+}
+
+impl KeyMark<'_> {
+    pub fn bounds(&self) -> Rect {
+        let (x, y) = self.center;
+        let (width, height) = match self.shape {
+            Shape::None => (0.0, 0.0),
+            Shape::Plain(radius) | Shape::Sized(radius) => (2.0 * radius, 2.0 * radius),
+            Shape::Block(width, height) => (width, height),
+        };
+        let mark = Rect::new(x - width / 2.0, y - height / 2.0, width, height);
+        self.text.as_ref().map_or(mark, |Text { indent, font, text, .. }| {
+            let width = font.text_width(text);
+            mark.union(Rect::new(x + indent.unwrap_or(-width / 2.0), y - NAME_HEIGHT / 2.0, width, NAME_HEIGHT))
+        })
+    }
+
+    pub fn draw(&self, pen: &mut Pen) {
+        let (meaning, (x, y)) =
+            (if self.is_match { Meaning::MatchingKey } else { Meaning::MismatchedKey }, self.center);
+        match self.shape {
+            Shape::None => {}
+            Shape::Plain(radius) => draw_key(pen, self.center, radius, self.is_match, pen.paint(meaning)),
+            Shape::Sized(radius) => {
+                pen.paint(Meaning::Area);
+                draw_key(pen, self.center, radius, self.is_match, pen.paint(meaning));
+            }
+            Shape::Block(..) => pen.fill_rect(self.bounds(), pen.paint(meaning)),
+        }
+        if let Some(Text { indent, font, color, text }) = &self.text {
+            let anchor = if indent.is_some() { Anchor::Start } else { Anchor::Middle };
+            pen.text((x + indent.unwrap_or(0.0), y), anchor, *font, *color, text);
+        }
+    }
+}
+
+pub(super) fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rgb) {
     if is_match {
         pen.circle(center, radius * DOT_SCALE, color);
     } else {
@@ -44,16 +144,63 @@ fn draw_key(pen: &mut Pen, center: Point, radius: f64, is_match: bool, color: Rg
 /// A faint line through the cells from `first` to `last`, in which keys would match.
 pub(super) fn draw_diagonal_line(pen: &mut Pen, first: Rect, last: Rect) {
     let stroke = if pen.is_small { 1.0 } else { DIAGONAL_STROKE };
-    pen.path([(first.x, first.y), (last.right(), last.bottom())].into(), stroke, pen.theme.on_mid);
+    pen.path([(first.x, first.y), (last.right(), last.bottom())].into(), stroke, pen.paint(Meaning::Diagonal));
 }
 
-/// The mark before a text that starts [`NAME_INDENT`] after `x`.
-pub(super) fn draw_bullet(pen: &mut Pen, cell: &Cell, (x, y): Point) {
-    draw_key(pen, (x + MAX_RADIUS, y), MIN_DRAFT_RADIUS, cell.a == cell.b, cell_color(pen, cell));
+/// The listed keys of a cell, heaviest first.
+pub(super) fn keys_of<'a>(report: &'a Report, cell: &Cell) -> impl Iterator<Item = &'a KeyRow> + use<'a> {
+    let (size, pair) = (report.alignment.group.max(1), [Some(cell.a), Some(cell.b)]);
+    report.keys.rows.iter().filter(move |key| [key.a, key.b].map(|partition| Some(partition? / size * size)) == pair)
 }
 
-fn cell_color(pen: &Pen, cell: &Cell) -> Rgb {
-    if cell.a == cell.b { pen.theme.on } else { pen.theme.off }
+/// A mark for each key of a cell. With equal marks, a full cell has one mark and its count, or else is filled.
+pub(super) fn of_cell<'a>(
+    pen: &Pen,
+    report: &'a Report,
+    cell: &Cell,
+    rect: Rect,
+    sizes: Option<Sizes>,
+) -> Vec<KeyMark<'a>> {
+    let mark = |key, center, shape| KeyMark { key, is_match: cell.a == cell.b, center, shape, text: None };
+    let mut listed = keys_of(report, cell);
+    let keys: Vec<_> = (0..cell.keys).map(|_| listed.next()).collect();
+    if let Some(sizes) = sizes {
+        let radii: Vec<_> = keys.iter().map(|key| sizes.radius(key.and_then(|key| key.share).unwrap_or(0.0))).collect();
+        let placed = keys.into_iter().zip(pack(&radii, rect)).zip(&radii);
+        return placed.map(|((key, center), radius)| mark(key, center, Shape::Sized(*radius))).collect();
+    }
+    let (boxes, text): (Vec<_>, _) = (boxes(pen, cell, rect).collect(), number::count(cell.keys, &pen.look.labels));
+    let radius = boxes.first().map_or(0.0, |first| first.width / 2.0);
+    let width = NAME_INDENT + Font::STRONG.text_width(&text);
+    if radius < MIN_DRAFT_RADIUS && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
+        let text = Text { indent: Some(NAME_INDENT - MAX_RADIUS), font: Font::STRONG, color: pen.theme.ink, text };
+        let center = (rect.center_x() - width / 2.0 + MAX_RADIUS, rect.center_y());
+        [KeyMark { text: Some(text), ..mark(None, center, Shape::Plain(MIN_DRAFT_RADIUS)) }].into()
+    } else if radius < MIN_RADIUS {
+        let block = boxes.into_iter().reduce(Rect::union).unwrap_or(rect);
+        [mark(None, block.center(), Shape::Block(block.width, block.height))].into()
+    } else {
+        keys.into_iter().zip(boxes).map(|(key, place)| mark(key, place.center(), Shape::Plain(radius))).collect()
+    }
+}
+
+/// The centres of marks with descending radii, in centred rows. Rows that would exceed the cell overlap.
+fn pack(radii: &[f64], rect: Rect) -> Vec<Point> {
+    let (mut centers, mut top, mut rest) = (Vec::new(), 0.0, radii);
+    while let Some(&largest) = rest.first() {
+        let (mut count, mut width) = (1, 2.0 * largest);
+        while let Some(next) = rest.get(count).filter(|next| width + GAP + 2.0 * *next <= rect.width - GAP) {
+            (count, width) = (count + 1, width + GAP + 2.0 * next);
+        }
+        let mut left = rect.center_x() - width / 2.0;
+        for radius in &rest[..count] {
+            centers.push((left + radius, top + largest));
+            left += 2.0 * radius + GAP;
+        }
+        (top, rest) = (top + 2.0 * largest, &rest[count..]);
+    }
+    let squeeze = (rect.height / top).min(1.0);
+    centers.into_iter().map(|(x, y)| (x, rect.center_y() + (y - top / 2.0) * squeeze)).collect()
 }
 
 /// The box of each of a cell's marks, row by row. In high cells, they leave a label's height between two rows.
@@ -70,95 +217,4 @@ fn boxes(pen: &Pen, cell: &Cell, rect: Rect) -> impl Iterator<Item = Rect> + use
     (0..keys).map(move |key| {
         Rect::centered((x + offset(key % columns, columns), y + offset(key / columns, rows)), size, size)
     })
-}
-
-/// Draws a mark for each key of a cell. A full cell has one mark and its count, or else is filled.
-pub(super) fn draw_countable(pen: &mut Pen, cell: &Cell, rect: Rect) {
-    let (color, count) = (cell_color(pen, cell), number::count(cell.keys, &pen.look.labels));
-    let radius = boxes(pen, cell, rect).next().map_or(0.0, |mark| mark.width / 2.0);
-    let width = NAME_INDENT + Font::STRONG.text_width(&count);
-    if radius < MIN_DRAFT_RADIUS && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
-        let (x, y) = (rect.center_x() - width / 2.0, rect.center_y());
-        draw_bullet(pen, cell, (x, y));
-        pen.text_left((x + NAME_INDENT, y), Font::STRONG, pen.theme.ink, &count);
-    } else if radius < MIN_RADIUS {
-        pen.fill_rect(boxes(pen, cell, rect).reduce(Rect::union).unwrap_or(rect), color);
-    } else {
-        boxes(pen, cell, rect).for_each(|mark| draw_key(pen, mark.center(), radius, cell.a == cell.b, color));
-    }
-}
-
-/// Rings the selected keys and the draft, and names those that the cells' `names` do not. A key with a partition in only one topic
-/// has its whole row or column. `area` is the matrix, and `cell_rect` gives its part for a partition of topic A and one of topic B.
-pub(super) fn draw_marked_keys(
-    pen: &mut Pen,
-    report: &Report,
-    states: &States,
-    area: Rect,
-    names: Option<&[Names]>,
-    cell_rect: &dyn Fn(u32, u32) -> Rect,
-) {
-    let (cells, has_marks) = (&report.alignment.cells, report.has_key_marks() && names.is_none() && !pen.is_small);
-    let place = |key: &KeyRow| {
-        let [first, last] = [[0, 0], [report.settings.a.partitions - 1, report.settings.b.partitions - 1]];
-        let [first, last] = [first, last].map(|[a, b]| cell_rect(key.a.unwrap_or(a), key.b.unwrap_or(b)));
-        let rect = first.union(last);
-        Rect::centered(rect.center(), rect.width.max(MIN_RING_SIZE), rect.height.max(MIN_RING_SIZE))
-    };
-    if let Some(key) = states.explained.filter(|key| key.a.and(key.b).is_some() && !pen.is_small) {
-        pen.outline(place(key), 1.0, pen.theme.ink);
-    }
-    for marked in states.marked_keys().into_iter().filter(|marked| marked.role != Role::Typed) {
-        let (key, rect) = (marked.key, place(marked.key));
-        let cell = cells.iter().find(|cell| (Some(cell.a), Some(cell.b)) == (key.a, key.b));
-        let rank =
-            report.keys.rows.iter().filter(|row| (row.a, row.b) == (key.a, key.b)).position(|row| row.id == key.id);
-        let mark = cell
-            .zip(rank)
-            .filter(|_| has_marks)
-            .and_then(|(cell, rank)| boxes(pen, cell, cell_rect(cell.a, cell.b)).nth(rank));
-        let ring = mark
-            .filter(|mark| mark.width >= 2.0 * MIN_DRAFT_RADIUS)
-            .map_or(rect, |mark| mark.outset(1.0 + RING_STROKE));
-        if marked.role == Role::Draft && key.a.and(key.b).is_some() && (pen.is_small || rect.height < PILL_HEIGHT) {
-            draw_draft(pen, rect, key.a == key.b, cell.is_some());
-        } else {
-            pen.outline(ring, RING_STROKE, pen.theme.ink);
-        }
-        if pen.is_small || names.into_iter().flatten().flat_map(|cell| &cell.keys).any(|(id, _)| *id == key.id) {
-            continue;
-        }
-        // The label takes the nearest place that has no mark, text or partition number.
-        let (pill, (x, y), right) = (marked.pill(Side::A, pen.look.width), ring.center(), pen.look.width - 1.0);
-        let mut space = Space::new(Rect::new(0.0, area.y, pen.look.width, pen.look.height - area.y));
-        space.reserve(Rect { x: 0.0, width: area.x, ..area });
-        space.reserve(if cell.is_some() || rect.height < PILL_HEIGHT { ring } else { Rect::default() });
-        for cell in cells.iter().take_while(|_| report.has_key_marks()) {
-            let rect = cell_rect(cell.a, cell.b);
-            let marks = boxes(pen, cell, rect).reduce(Rect::union).filter(|_| has_marks);
-            space.reserve(
-                marks.map_or(rect, |marks| {
-                    marks.union(Rect::centered(rect.center(), 0.0, NAME_HEIGHT.min(rect.height)))
-                }),
-            );
-        }
-        let center = keep_inside(x, pill.width(), if pill.width() < right - area.x { area.x } else { 1.0 }..=right);
-        let ys = (0..pen.look.height as u32)
-            .map(f64::from)
-            .flat_map(|distance| [y.round() - distance, y.round() + distance]);
-        let label = space.claim(ys.map(|y| Rect::centered((center, y), pill.width(), PILL_HEIGHT)));
-        let label_y = label.map_or(ring.y - PILL_HEIGHT / 2.0, Rect::center_y);
-        let (top, bottom) = if label_y < y { (label_y, ring.y) } else { (ring.bottom(), label_y) };
-        pen.rect(x.round() - 0.5, top, 1.0, (bottom - top).max(0.0), pen.theme.ink);
-        pill.draw(pen, (center, label_y));
-    }
-}
-
-/// In a cell with other keys, the draft is in the top right corner.
-fn draw_draft(pen: &mut Pen, cell: Rect, is_match: bool, has_other_keys: bool) {
-    let radius = clamp(cell.width.min(cell.height) / 2.0 - 1.0, MIN_DRAFT_RADIUS, MAX_RADIUS);
-    let (x, y) = cell.center();
-    let center = if has_other_keys { (x.max(cell.right() - radius), y.min(cell.y + radius)) } else { (x, y) };
-    draw_key(pen, center, radius + HALO, is_match, pen.theme.surface);
-    draw_key(pen, center, radius, is_match, pen.theme.ink);
 }

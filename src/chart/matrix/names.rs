@@ -2,77 +2,92 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::marks::{NAME_HEIGHT, NAME_INDENT, draw_bullet};
+use super::{
+    layout::Plane,
+    marks::{KeyMark, MAX_RADIUS, MIN_DRAFT_RADIUS, NAME_HEIGHT, NAME_INDENT, Shape, Sizes, Text, keys_of},
+};
 use crate::{
-    chart::{geometry::Rect, key_labels, number, pen::Pen, scene::Font, state::States},
+    chart::{key_labels, number, pen::Pen, scene::Font, state::States},
     copartition::Cell,
     order::OrderBy,
     report::{KeyRow, Pick, Report},
     text::labels::fill,
 };
 
+/// The sizes to try for the heaviest key's mark, if areas follow the traffic. The last takes no more room than equal marks.
+pub(super) const LARGEST_RADII: [f64; 4] = [16.0, 11.0, 7.5, MAX_RADIUS];
 const MAX_PADDING: f64 = 4.5;
 /// Between a name and the number that follows it.
 const GAP: f64 = 4.0;
 
-pub(super) struct Names<'a> {
-    cell: Cell,
-    rect: Rect,
-    /// Each key's id and label. They fill one column of `lines` after the other.
-    pub keys: Vec<(u32, &'a str)>,
+/// The named keys fill one column of `lines` after the other.
+struct Columns<'a> {
+    names: Vec<&'a str>,
     /// Such as `+2`; empty if all keys are named.
     rest: String,
     lines: usize,
-    column_width: f64,
+    width: f64,
 }
 
-impl<'a> Names<'a> {
-    /// `None` if not even the heaviest key fits.
-    pub fn new(pen: &Pen, report: &'a Report, cell: &Cell, rect: Rect) -> Option<Self> {
-        let is_in_cell = |row: &&KeyRow| (row.a, row.b) == (Some(cell.a), Some(cell.b));
-        let mut keys: Vec<_> =
-            report.keys.rows.iter().filter(is_in_cell).filter_map(|row| Some((row.id, row.key.as_deref()?))).collect();
-        keys.order_by_key(|(id, _)| pen.look.pin != Some(Pick::Key { id: *id }));
-        let (labels, max_lines) = (&pen.look.labels, (rect.height / NAME_HEIGHT) as usize);
-        let with_first = |named: usize| {
-            let unnamed = cell.keys.saturating_sub(named as u64);
-            let more = if unnamed > 0 { fill(labels.more(), &number::count(unnamed, labels)) } else { String::new() };
-            let lines = max_lines.min(named + usize::from(unnamed > 0));
-            let column_width = rect.width / named.div_ceil(lines) as f64;
-            let shares_line = unnamed > 0 && named.is_multiple_of(lines);
-            let label = |(index, &(id, key)): (usize, &(u32, &'a str))| {
-                let taken = if shares_line && index + 1 == named { GAP + Font::LABEL.text_width(&more) } else { 0.0 };
-                let room = Font::KEY.columns_in((column_width - NAME_INDENT - taken).max(0.0));
-                Some((id, key_labels::whole(key, room)?))
-            };
-            let keys = keys[..named].iter().enumerate().map(label).collect::<Option<_>>()?;
-            Some(Self { cell: *cell, rect, keys, rest: more, lines, column_width })
-        };
-        (max_lines > 0).then(|| (1..=keys.len()).rev().find_map(with_first))?
-    }
+/// `None` if not even the heaviest key fits.
+pub(super) fn of_cell<'a>(
+    pen: &Pen,
+    report: &'a Report,
+    states: &States,
+    cell: &Cell,
+    plane: &Plane,
+    sizes: Option<Sizes>,
+) -> Option<Vec<KeyMark<'a>>> {
+    let (rect, is_match) = (plane.cell(cell.a, cell.b), cell.a == cell.b);
+    let mut keys: Vec<_> = keys_of(report, cell).filter(|row| row.key.is_some()).collect();
+    let radius = |key: &KeyRow| sizes.map(|sizes| sizes.radius(key.share.unwrap_or(0.0)));
+    let largest = radius(keys.first()?).map_or(MAX_RADIUS, |radius| radius.max(MAX_RADIUS));
+    let (indent, line_height) = (NAME_INDENT + 2.0 * (largest - MAX_RADIUS), NAME_HEIGHT.max(2.0 * largest));
+    keys.order_by_key(|key| pen.look.pin != Some(Pick::Key { id: key.id }));
 
-    pub fn draw(&self, pen: &mut Pen, states: &States) {
-        let Self { rect, lines, column_width, .. } = *self;
-        let shares_line = self.keys.len().is_multiple_of(lines);
-        let last_width = self.keys.last().map_or(0.0, |(_, text)| Font::KEY.text_width(text));
-        let rest_width = if self.rest.is_empty() { 0.0 } else { GAP + Font::LABEL.text_width(&self.rest) };
-        let last_line = if shares_line { last_width + rest_width } else { rest_width };
-        let widest = self.keys.iter().map(|(_, text)| Font::KEY.text_width(text)).fold(last_line, f64::max);
-        let padding = ((column_width - NAME_INDENT - widest) / 2.0).min(MAX_PADDING);
-        let place = |index: usize| {
-            let line = (index % lines) as f64 + 0.5 - lines as f64 / 2.0;
-            (rect.x + column_width * (index / lines) as f64 + padding, rect.center_y() + NAME_HEIGHT * line)
+    let (labels, max_lines) = (&pen.look.labels, (rect.height / line_height) as usize);
+    let with_first = |named: usize| {
+        let unnamed = cell.keys.saturating_sub(named as u64);
+        let rest = if unnamed > 0 { fill(labels.more(), &number::count(unnamed, labels)) } else { String::new() };
+        let lines = max_lines.min(named + usize::from(unnamed > 0));
+        let width = rect.width / named.div_ceil(lines) as f64;
+        let shares_line = unnamed > 0 && named.is_multiple_of(lines);
+        let name = |(index, key): (usize, &&'a KeyRow)| {
+            let taken = if shares_line && index + 1 == named { GAP + Font::LABEL.text_width(&rest) } else { 0.0 };
+            key_labels::whole(key.key.as_deref()?, Font::KEY.columns_in((width - indent - taken).max(0.0)))
         };
-        for (index, (id, text)) in self.keys.iter().enumerate() {
-            let is_bold = states.is_typed(*id) || states.is_explained(*id) || states.key(*id).is_highlighted();
-            let ((x, y), font) = (place(index), if is_bold { Font::STRONG_KEY } else { Font::KEY });
-            draw_bullet(pen, &self.cell, (x, y));
-            pen.text_left((x + NAME_INDENT, y), font, pen.theme.ink, text);
+        Some(Columns { names: keys[..named].iter().enumerate().map(name).collect::<Option<_>>()?, rest, lines, width })
+    };
+    let Columns { names, rest, lines, width } =
+        (max_lines > 0).then(|| (1..=keys.len()).rev().find_map(with_first))??;
+
+    let shares_line = names.len().is_multiple_of(lines);
+    let last_width = names.last().map_or(0.0, |name| Font::KEY.text_width(name));
+    let rest_width = if rest.is_empty() { 0.0 } else { GAP + Font::LABEL.text_width(&rest) };
+    let last_line = if shares_line { last_width + rest_width } else { rest_width };
+    let widest = names.iter().map(|name| Font::KEY.text_width(name)).fold(last_line, f64::max);
+    let padding = ((width - indent - widest) / 2.0).min(MAX_PADDING);
+    let center = |index: usize| {
+        let line = (index % lines) as f64 + 0.5 - lines as f64 / 2.0;
+        (rect.x + width * (index / lines) as f64 + padding + largest, rect.center_y() + line_height * line)
+    };
+    let named = keys.iter().zip(&names).enumerate().map(|(index, (&key, &name))| {
+        let is_bold = states.is_typed(key.id) || states.is_explained(key.id) || states.key(key.id).is_highlighted();
+        let font = if is_bold { Font::STRONG_KEY } else { Font::KEY };
+        let text = Some(Text { indent: Some(indent - largest), font, color: pen.theme.ink, text: name.into() });
+        let shape = radius(key).map_or(Shape::Plain(MIN_DRAFT_RADIUS), Shape::Sized);
+        KeyMark { key: Some(key), is_match, center: center(index), shape, text }
+    });
+    let others = (!rest.is_empty()).then(|| {
+        let indent = Some(indent - largest + if shares_line { last_width + GAP } else { 0.0 });
+        let text = Some(Text { indent, font: Font::LABEL, color: pen.theme.ink2, text: rest });
+        KeyMark {
+            key: None,
+            is_match,
+            center: center(names.len() - usize::from(shares_line)),
+            shape: Shape::None,
+            text,
         }
-        if !self.rest.is_empty() {
-            let (x, y) = place(self.keys.len() - usize::from(shares_line));
-            let indent = NAME_INDENT + if shares_line { last_width + GAP } else { 0.0 };
-            pen.text_left((x + indent, y), Font::LABEL, pen.theme.ink2, &self.rest);
-        }
-    }
+    });
+    Some(named.chain(others).collect())
 }

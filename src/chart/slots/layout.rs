@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     chart::{geometry::clamp, is_narrow, scene::Font},
-    report::{Report, panel::redis::is_about_load, redis::Block},
+    report::{Report, redis::Block},
 };
 
 /// On a phone, up to this many ids keep a row for each key, even if some are then omitted.
@@ -101,7 +101,8 @@ impl<'a> Layout<'a> {
         let [first_slot, last_slot] = report.settings.slots;
         let axis = Axis { left, right, first_slot, last_slot };
 
-        let has_bars = is_about_load(report) || axis.narrowest_column(report) < MIN_COLUMN_WIDTH;
+        // Neither depends on hash tags, so their switch keeps the header.
+        let has_bars = !report.redis.is_small() || axis.narrowest_column(report) < MIN_COLUMN_WIDTH;
         let spare_for_bars = load::height(height, BAND_HEIGHT + PREFERRED_ROW_HEIGHT * all_rows);
         let bars_height = has_bars.then(|| clamp(spare_for_bars, MIN_BARS_HEIGHT, MAX_BARS_HEIGHT));
         let rows_top = bars_height.map_or(HEADER_HEIGHT, |bars| bars + BAND_HEIGHT);

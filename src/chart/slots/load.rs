@@ -7,6 +7,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::axis::{Axis, Span};
 use crate::{
     chart::{
+        Meaning,
         geometry::{Rect, clamp},
         number,
         pen::{MEAN_DASH, Pen},
@@ -44,7 +45,7 @@ pub(super) fn draw(pen: &mut Pen, axis: &Axis, height: f64, report: &Report) {
         pen.fill_rect(bar(span), theme.line2);
     }
     for bar in spans.iter().filter(|span| is_hot(span)).map(bar) {
-        pen.fill_rect(Rect { width: bar.width.max(MIN_HOT_WIDTH), ..bar }, theme.off);
+        pen.fill_rect(Rect { width: bar.width.max(MIN_HOT_WIDTH), ..bar }, pen.paint(Meaning::HotMaster));
     }
     let mean_y = (report.redis.masters.len() > 1).then(|| (height * (1.0 - fair_share(&report.redis))).floor() + 0.5);
     draw_scale(pen, axis, height, mean_y, report);

@@ -5,6 +5,7 @@ use alloc::string::{String, ToString};
 use super::{axis::Span, layout::Layout, load};
 use crate::{
     chart::{
+        Meaning,
         geometry::Rect,
         hit::{FIRST_KEYBOARD_ROW, Layer, Shape},
         number,
@@ -12,12 +13,13 @@ use crate::{
         scene::Font,
         state::States,
     },
-    report::{Pick, Report},
+    report::{Pick, Report, panel::redis::hot_master},
     text::labels::fill,
 };
 
 const LINE_HEIGHT: f64 = 17.0;
 const SHARE_BAR_HEIGHT: f64 = 5.0;
+const SIGN_SIZE: f64 = 9.0;
 const PADDING: f64 = 6.0;
 /// Equal columns all have their slots, or none has.
 const LONGEST_RANGE: &str = "10923–16383";
@@ -35,6 +37,7 @@ pub(super) fn draw(pen: &mut Pen, layout: &Layout, report: &Report, states: &Sta
     // In narrow columns, the margin says what their numbers are.
     let is_compact = Font::STRONG.words_width(&fill(pen.look.labels.master(), "00")) + 2.0 * PADDING
         > layout.axis.narrowest_column(report);
+    let hot = hot_master(report);
     for span in &spans {
         let gap = if span.width >= MIN_WIDTH_FOR_GAP { 2.0 } else { 0.0 };
         let column = Rect::new(span.x, top, span.width - gap, layout.bottom() - top);
@@ -44,7 +47,8 @@ pub(super) fn draw(pen: &mut Pen, layout: &Layout, report: &Report, states: &Sta
         }
         if layout.bars_height.is_none() && span.is_widest {
             let bar = Rect { y: layout.rows_top - SHARE_BAR_HEIGHT - 1.0, height: SHARE_BAR_HEIGHT, ..column };
-            draw_share(pen, span, bar, name_y + LINE_HEIGHT, is_compact, report);
+            let texts = load::texts(span.master, report, &pen.look.labels, is_compact);
+            draw_share(pen, span, bar, name_y + LINE_HEIGHT, &texts, hot == Some(span.master.master));
         }
     }
     let mut names_end = layout.axis.left - PADDING;
@@ -91,14 +95,22 @@ fn draw_name(pen: &mut Pen, span: &Span, y: f64, is_compact: bool, names_end: &m
     }
 }
 
-fn draw_share(pen: &mut Pen, span: &Span, bar: Rect, y: f64, is_compact: bool, report: &Report) {
+/// Writes the first of the `texts` that fits, after a warning sign if the master is overloaded and both fit.
+fn draw_share(pen: &mut Pen, span: &Span, bar: Rect, y: f64, texts: &[String], is_hot: bool) {
     let theme = pen.theme;
     let Some(share) = span.master.share else { return };
-    let texts = load::texts(span.master, report, &pen.look.labels, is_compact);
-    if let Some(text) = texts.iter().find(|text| Font::LABEL.words_fit(text, bar.width - 1.5 * PADDING)) {
-        pen.text_left((bar.x + PADDING, y), Font::LABEL, theme.ink3, text);
+    let (track, plain) = if pen.look.forced.is_some() { (theme.surface, theme.ink) } else { (theme.line, theme.edge) };
+    let filled = if is_hot { pen.paint(Meaning::HotMaster) } else { plain };
+    let (font, color) = if is_hot { (Font::STRONG, filled) } else { (Font::LABEL, theme.ink3) };
+    let fitting = |indent: f64| {
+        Some((indent, texts.iter().find(|text| font.words_fit(text, bar.width - indent - 1.5 * PADDING))?))
+    };
+    if let Some((indent, text)) = is_hot.then(|| fitting(SIGN_SIZE + NUMBER_GAP)).flatten().or_else(|| fitting(0.0)) {
+        if indent > 0.0 {
+            pen.triangle((bar.x + PADDING + SIGN_SIZE / 2.0, y + SIGN_SIZE / 2.0), SIGN_SIZE, color);
+        }
+        pen.text_left((bar.x + PADDING + indent, y), font, color, text);
     }
-    let (track, filled) = if pen.look.forced.is_some() { (theme.surface, theme.ink) } else { (theme.line, theme.edge) };
     pen.fill_rect(bar, track);
     pen.fill_rect(Rect { width: (bar.width * share).ceil(), ..bar }, filled);
 }

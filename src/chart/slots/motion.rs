@@ -27,6 +27,12 @@ impl Motion {
         named().all(|other| other.id == member.id).then_some(member.key.slot)
     }
 
+    /// Whether a group has one slot, and its marks at these x coordinates have met.
+    pub fn have_met(&self, block: &Block, xs: impl Iterator<Item = f64> + Clone) -> bool {
+        let width = xs.clone().fold(f64::NEG_INFINITY, f64::max) - xs.fold(f64::INFINITY, f64::min);
+        block.slot.is_some() && (self.remaining == 0.0 || width < 1.0)
+    }
+
     /// The x coordinate of a key on its way to `slot`.
     pub fn x(&self, axis: &Axis, previous: Option<u16>, slot: u16) -> f64 {
         axis.x(slot) + (axis.x(previous.unwrap_or(slot)) - axis.x(slot)) * self.remaining

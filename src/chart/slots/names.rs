@@ -4,6 +4,7 @@ use alloc::string::String;
 
 use crate::{
     chart::{
+        Meaning,
         geometry::Point,
         pen::Pen,
         scene::{Dash, Font},
@@ -46,6 +47,7 @@ pub(super) fn assumed_prefix<'a>(report: &'a Report, Member { input, key, .. }: 
 /// Writes a name with its hashed part underlined. A hash tag is also bold, and an `assumed` prefix is grey and dashed.
 pub(super) fn draw(pen: &mut Pen, (x, y): Point, font: Font, [before, hashed, after]: &[String; 3], assumed: &str) {
     let theme = pen.theme;
+    let underline = pen.paint(Meaning::HashedPart);
     let underline_y = (y + 0.6 * font.size()).round();
     let start = if before.is_empty() { hashed } else { before };
     let assumed = if start.starts_with(assumed) { assumed } else { "" };
@@ -65,5 +67,5 @@ pub(super) fn draw(pen: &mut Pen, (x, y): Point, font: Font, [before, hashed, af
     pen.text_left((x, y), font, theme.ink3, before);
     pen.text_left((hashed_x, y), font.bold(), theme.ink, hashed);
     pen.text_left((hashed_x + width, y), font, theme.ink3, after);
-    pen.rect(hashed_x, underline_y, width, 2.0, theme.ink);
+    pen.rect(hashed_x, underline_y, width, 2.0, underline);
 }

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     chart::{
+        Meaning,
         geometry::{Point, Rect},
         hit::Layer,
         number,
@@ -89,7 +90,11 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
         for x in [left, right] {
             pen.rect(x, rect.y, 1.0, row_height, theme.line);
         }
-        let (font, color) = if row.together && is_pair { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
+        let x_of =
+            |(nth, key): (usize, &RedisKey)| motion.x(&axis, motion.previous_slot(&row.key, nth), key.slot).round();
+        let xs: Vec<_> = row.keys.iter().enumerate().map(x_of).collect();
+        let have_met = row.together && matches!(xs[..], [a, b, ..] if (a - b).abs() < 1.0);
+        let (font, color) = if have_met { (Font::STRONG, theme.on) } else { (Font::LABEL, theme.ink2) };
         for (key, is_first) in row.keys.iter().zip([true, false]) {
             let (x, y, slot_right) = match (is_stacked, is_first) {
                 (true, true) => (0.0, y - line_offset, left - GAP),
@@ -101,10 +106,8 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report, states: &States)
             draw_name(pen, (x + MARKER_SIZE + GAP, y), key, name_columns);
             pen.text_right((slot_right, y), font, color, &key.slot.to_string());
         }
-        let x_of =
-            |(nth, key): (usize, &RedisKey)| motion.x(&axis, motion.previous_slot(&row.key, nth), key.slot).round();
-        match row.keys.iter().enumerate().map(x_of).collect::<Vec<_>>()[..] {
-            [a, b, ..] => draw_pair(pen, row, [a, b], (icon_x, y)),
+        match xs[..] {
+            [a, b, ..] => draw_pair(pen, have_met, [a, b], (icon_x, y)),
             [x] => draw_marker(pen, (x, y), true),
             [] => {}
         }
@@ -126,20 +129,16 @@ fn keep_fitting(rows: &mut Vec<&RedisRow>, capacity: usize, report: &Report) -> 
     (all - rows.len()) as u32
 }
 
-fn draw_pair(pen: &mut Pen, row: &RedisRow, [a, b]: [f64; 2], (icon_x, y): Point) {
-    let theme = pen.theme;
-    if row.together && (a - b).abs() < 1.0 {
-        pen.circle((a, y), ICON_RADIUS - 1.0, theme.on);
+fn draw_pair(pen: &mut Pen, have_met: bool, [a, b]: [f64; 2], (icon_x, y): Point) {
+    if have_met {
+        pen.circle((a, y), ICON_RADIUS - 1.0, pen.paint(Meaning::SameSlot));
+        pen.match_icon((icon_x, y), ICON_RADIUS);
     } else {
         // Nearby slots are staggered, so that they do not look like one.
         let stagger = if (a - b).abs() <= MARKER_SIZE { LINE_HEIGHT / 2.0 - 1.0 } else { 0.0 };
-        pen.dashed_hline(a.min(b), a.max(b), y, STROKE, theme.off, SHORT_MISMATCH_DASH);
+        pen.dashed_hline(a.min(b), a.max(b), y, STROKE, pen.paint(Meaning::DifferentSlotsLine), SHORT_MISMATCH_DASH);
         draw_marker(pen, (a, y - stagger), true);
         draw_marker(pen, (b, y + stagger), false);
-    }
-    if row.together {
-        pen.match_icon((icon_x, y), ICON_RADIUS);
-    } else {
         pen.mismatch_icon((icon_x, y), ICON_RADIUS);
     }
 }

@@ -9,6 +9,7 @@ use alloc::{
 use super::{layout::Layout, motion::Motion, names, selection::Shown, totals};
 use crate::{
     chart::{
+        Meaning,
         geometry::{Point, Rect},
         hit::Layer,
         key_labels, number,
@@ -81,20 +82,21 @@ impl Rows<'_> {
             self.draw_background(pen, of_id[0].member.id, of_id[0].row.union(of_id[of_id.len() - 1].row));
         }
         pen.rect(0.0, area.bottom() - 1.0, area.width, 1.0, theme.line);
+        let is_split = !self.motion.have_met(shown.block, marks.iter().map(|mark| mark.x));
         for mark in marks.iter().take(shown.rows()) {
-            self.draw_margins(pen, mark, shown.block);
+            self.draw_margins(pen, mark, shown.block, is_split);
         }
         if shown.hidden() > 0 {
             let text = fill(pen.look.labels.more_values(), &number::count(shown.hidden(), &pen.look.labels));
             pen.text_left((0.0, row(marks.len()).center_y()), Font::LABEL, theme.ink3, &text);
         }
-        self.draw_marks(pen, shown.block, &marks);
+        self.draw_marks(pen, shown.block, &marks, is_split);
         if self.motion.has_ghosts {
             for mark in &marks {
                 self.draw_ghost(pen, mark, &marks);
             }
         }
-        self.draw_sign(pen, shown.block, (area.right() - SIGN_RADIUS - 1.0, area.center_y()));
+        self.draw_sign(pen, shown.block, is_split, (area.right() - SIGN_RADIUS - 1.0, area.center_y()));
     }
 
     /// Makes the rows of one input key selectable, and highlights them if they are selected.
@@ -115,8 +117,8 @@ impl Rows<'_> {
     }
 
     /// The name and the slot number, or only the id or part if a block has one row.
-    fn draw_margins(&self, pen: &mut Pen, Mark { member, row, .. }: &Mark, block: &Block) {
-        let (layout, y, color) = (self.layout, row.center_y(), color(pen, block));
+    fn draw_margins(&self, pen: &mut Pen, Mark { member, row, .. }: &Mark, block: &Block, is_split: bool) {
+        let (layout, y, color) = (self.layout, row.center_y(), color(pen, block, is_split));
         let font = if self.states.is_typed(member.id) { layout.name_font.bold() } else { layout.name_font };
         let Some(right) = layout.numbers_right else {
             let id = key_labels::fit(self.report, names::of_block(block), layout.name_columns());
@@ -128,12 +130,11 @@ impl Rows<'_> {
         pen.text_right((right, y), number_font, color, &member.key.slot.to_string());
     }
 
-    fn draw_marks(&self, pen: &mut Pen, block: &Block, marks: &[Mark]) {
-        let (axis, color) = (&self.layout.axis, color(pen, block));
+    fn draw_marks(&self, pen: &mut Pen, block: &Block, marks: &[Mark], is_split: bool) {
+        let (axis, color) = (&self.layout.axis, color(pen, block, is_split));
         let points: Vec<_> = marks.iter().map(|mark| (axis.clip(mark.x), mark.row.center_y())).collect();
         let visible: Vec<_> =
             marks.iter().filter_map(|mark| Some((axis.visible(mark.x)?, mark.row.center_y()))).collect();
-        let is_split = block.slot.is_none();
         if is_split {
             pen.dashed_path(&points, 1.5, color, SPLIT_DASH);
         } else if visible.len() > 1 {
@@ -164,23 +165,25 @@ impl Rows<'_> {
         }
     }
 
-    fn draw_sign(&self, pen: &mut Pen, block: &Block, (x, y): Point) {
-        match block.slot {
-            _ if !block.is_group() => {}
-            None => pen.mismatch_icon((x, y), SIGN_RADIUS + 1.0),
-            slot if slot == hot_slot(self.report) => {
-                pen.triangle((x, y + SIGN_RADIUS - 1.0), 2.0 * SIGN_RADIUS - 2.0, pen.theme.off);
-            }
-            Some(_) => pen.match_icon((x, y), SIGN_RADIUS - 0.5),
+    fn draw_sign(&self, pen: &mut Pen, block: &Block, is_split: bool, (x, y): Point) {
+        if !block.is_group() {
+            return;
+        }
+        if is_split {
+            pen.mismatch_icon((x, y), SIGN_RADIUS + 1.0);
+        } else if block.slot == hot_slot(self.report) {
+            pen.triangle((x, y + SIGN_RADIUS - 1.0), 2.0 * SIGN_RADIUS - 2.0, pen.paint(Meaning::HotSlot));
+        } else {
+            pen.match_icon((x, y), SIGN_RADIUS - 0.5);
         }
     }
 }
 
 /// Blue in one slot, orange in several, and ink for a key without a group.
-pub(super) const fn color(pen: &Pen, block: &Block) -> Rgb {
-    match block.slot {
-        _ if !block.is_group() => pen.theme.ink,
-        Some(_) => pen.theme.on,
-        None => pen.theme.off,
+pub(super) fn color(pen: &Pen, block: &Block, is_split: bool) -> Rgb {
+    if block.is_group() {
+        pen.paint(if is_split { Meaning::DifferentSlots } else { Meaning::SameSlot })
+    } else {
+        pen.theme.ink
     }
 }

@@ -33,18 +33,20 @@ pub(in crate::chart) fn compose(pen: &mut Pen, report: &Report) {
     let radius = (row_height / 2.0 - 1.0).clamp(MIN_RADIUS, MAX_RADIUS);
     let top = (height - row_height * blocks.len() as f64) / 2.0;
     for (row, block) in (0..).zip(&blocks) {
-        let (y, color) = (top + row_height * (f64::from(row) + 0.5), rows::color(pen, block));
+        let y = top + row_height * (f64::from(row) + 0.5);
         let point = |(index, member): (usize, &Member)| {
             let nth = block.members[..index].iter().filter(|earlier| earlier.id == member.id).count();
             (motion.x(&axis, motion.previous_slot(&member.input, nth), member.key.slot), y)
         };
         let points: Vec<_> = block.members.iter().enumerate().map(point).collect();
         let (left, right) = points.iter().fold((width, 0.0), |(left, right), (x, _)| (x.min(left), x.max(right)));
-        if block.slot.is_none() {
+        let is_split = !motion.have_met(block, [left, right].into_iter());
+        let color = rows::color(pen, block, is_split);
+        if is_split {
             pen.dashed_hline(left, right, y, 1.0, color, SPLIT_DASH);
         }
         for center in points {
-            if block.slot.is_none() {
+            if is_split {
                 pen.diamond(center, radius + 0.5, color);
             } else {
                 pen.circle(center, radius, color);

@@ -1,4 +1,4 @@
-//! Where the Load chart is shown, and what it and its legend mark as hot. Each topic has its own verdict, whichever panel is open and whatever is assumed.
+//! Where the Load chart is shown, and what it marks as hot. Each topic has its own verdict, whichever panel is open and whatever is assumed.
 
 use super::{HOT, HotKey, KeyCandidate, Overall, Piece};
 use crate::{
@@ -15,11 +15,11 @@ use crate::{
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tone {
     Plain,
-    /// In a hot partition, none of whose keys is hot alone.
+    /// In a hot partition.
     Hot,
+    /// A key that alone makes its partition hot.
     HotKey,
-    BesideHotKey,
-    /// A bucket of the heaviest key, which is salted.
+    /// A bucket of the heaviest key, which is salted, in a partition that is not hot.
     Bucket,
 }
 
@@ -57,19 +57,9 @@ impl Heat<'_> {
             if self.is_salted && key.is_some_and(|key| key.hue == Some(0)) { Tone::Bucket } else { Tone::Plain }
         } else if key.is_some_and(|key| self.is_hot_alone(key)) {
             Tone::HotKey
-        } else if self.load.bars[index].pieces.first().is_some_and(|heaviest| self.is_hot_alone(heaviest)) {
-            Tone::BesideHotKey
         } else {
             Tone::Hot
         }
-    }
-
-    /// Whether any key has this tone.
-    pub fn has(self, tone: Tone) -> bool {
-        self.load.bars.iter().enumerate().any(|(index, bar)| {
-            let others = (bar.keys as usize > bar.pieces.len()).then_some(None);
-            bar.pieces.iter().map(Some).chain(others).any(|key| self.tone(index, key) == tone)
-        })
     }
 }
 
@@ -142,7 +132,11 @@ mod tests {
                 link::read(&format!("v1:topics=1&a=6&panel=load&{table}&a.key=region&a.salt={salt}"), None);
             let report = report(&scenario, issues);
             let cards = report.load.candidates.iter();
-            cards.map(|card| report.candidate_heat(card).has(Tone::Bucket)).collect::<Vec<_>>()
+            let has_bucket = |heat: super::Heat| {
+                let mut bars = heat.load.bars.iter().enumerate();
+                bars.any(|(index, bar)| bar.pieces.iter().any(|key| heat.tone(index, Some(key)) == Tone::Bucket))
+            };
+            cards.map(|card| has_bucket(report.candidate_heat(card))).collect::<Vec<_>>()
         };
         assert_eq!([has_buckets(0), has_buckets(8)], [[false, false], [false, true]]);
     }

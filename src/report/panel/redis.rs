@@ -385,25 +385,21 @@ fn merged_key(report: &Report) -> Option<&redis::RedisKey> {
     report.redis.charted_key(*objection.together.first()?)
 }
 
-/// The master that the answer calls overloaded, if any.
+/// The overloaded master, whatever the headline is about. Hash tags change it only by moving keys.
 #[cfg(feature = "chart")]
 pub(crate) fn hot_master(report: &Report) -> Option<u16> {
-    if objection(report).is_some() {
-        return merged_key(report)?.master;
-    }
-    let is_hot = matches!(
-        answer(report),
-        RedisAnswer::PatternsOverloadMaster | RedisAnswer::LiteralKeys(Balance::Uneven | Balance::HotTag)
-    );
-    let busiest = report.redis.masters.iter().rev().max_by(|one, other| one.weight.total_cmp(&other.weight))?;
-    is_hot.then_some(busiest.master)
-}
-
-/// Whether the headline is about the load of the masters.
-#[cfg(feature = "chart")]
-pub(crate) fn is_about_load(report: &Report) -> bool {
-    let has_groups = report.redis.tagging.as_ref().is_some_and(|tagging| tagging.groups > 0);
-    hot_master(report).is_some() || answer(report) == RedisAnswer::LiteralKeys(Balance::Even) && !has_groups
+    let redis = &report.redis;
+    // One slot for the few keys of a command is the aim.
+    let is_one_command = redis.command.is_typed() && redis.is_small() && !redis.is_weighted;
+    let is_hot = if is_one_command {
+        answer(report) == RedisAnswer::LiteralKeys(Balance::HotTag)
+    } else if report.settings.literal_keys {
+        matches!(balance(redis), Balance::Uneven | Balance::HotTag)
+    } else {
+        redis.overloaded_master().is_some()
+    };
+    let busiest = redis.masters.iter().rev().max_by(|one, other| one.weight.total_cmp(&other.weight))?;
+    merged_key(report).and_then(|key| key.master).or(is_hot.then_some(busiest.master))
 }
 
 /// The slot whose hash tag overloads that master, if one alone does.

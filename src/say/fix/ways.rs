@@ -59,13 +59,13 @@ pub(crate) fn goal(voice: &Voice) -> Option<String> {
         Target::Consumers => "goal.balance",
         Target::CrossSlot => "goal.slot",
         Target::MovedKeys => return None,
-        Target::Load => return Some(spread(voice, topic)),
+        Target::Load => return Some(spread(voice, topic, &fixes)),
         Target::Capacity => {
             let plan = report.plan.as_ref()?;
             if !report.answer.is_problem() || plan::tried_count(plan).is_some() {
                 return None;
             } else if plan.heaviest_share > plan.limit && report.load.topic(topic).has_hot_key() {
-                return Some(spread(voice, topic));
+                return Some(spread(voice, topic, &fixes));
             }
             "goal.capacity"
         }
@@ -81,13 +81,16 @@ const fn is_of_join(target: Target) -> bool {
     matches!(target, Target::Key | Target::Count | Target::Partitioner)
 }
 
-/// The goal for a topic with a hot partition.
-fn spread(voice: &Voice, topic: TopicId) -> String {
+/// The goal for a topic with a hot partition. It names the hot keys only if every way divides their traffic.
+fn spread(voice: &Voice, topic: TopicId, fixes: &[&Fix]) -> String {
     let load = voice.report.load.topic(topic);
-    let id = match load.hot_keys.len() {
-        0 => "goal.spread",
-        _ if load.has_constant_key() => "goal.finerKey",
-        _ => "goal.spreadKeys",
+    let splits_keys = |fix: &&Fix| matches!(fix.id, FixKind::Salt | FixKind::SaltAll | FixKind::OtherKey);
+    let id = if load.hot_keys.is_empty() || !fixes.iter().all(splits_keys) {
+        "goal.spread"
+    } else if load.has_constant_key() {
+        "goal.finerKey"
+    } else {
+        "goal.spreadKeys"
     };
     let keys = key_names::brief(voice, &load.hot_key_names());
     voice.message_with(id, &values![keys = keys, topic = voice.topic_name(voice.report.settings.topic(topic))]).plain()

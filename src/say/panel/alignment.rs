@@ -20,7 +20,7 @@ use crate::{
         chart::{self, ChartKind},
         checks, fields,
         headline::{nothing_to_compare, with_counts_and_pin},
-        legend::{Legend, Swatch},
+        legend::Legend,
         pair,
         table::{Cell, Highlight, Row, Table, TableBuilder},
         topics,
@@ -164,18 +164,7 @@ fn legend(voice: &Voice) -> Vec<LegendEntry> {
     if voice.report.possible().is_some() {
         return mapping::legend(voice);
     }
-    if voice.report.has_key_marks() {
-        return Legend::new(voice)
-            .entry_if(voice.report.alignment.keys_together > 0, Swatch::Dot, "legend.same")
-            .entry_if(voice.report.alignment.keys_apart > 0, Swatch::Diamond, "legend.other")
-            .entry(Swatch::Diagonal, "legend.diagonal")
-            .finish();
-    }
-    // The diagonal is outlined even where it has no keys.
-    Legend::new(voice)
-        .entry(Swatch::MatchingCell, "legend.same")
-        .entry_if(voice.report.alignment.keys_apart > 0, Swatch::MismatchedCell, "legend.other")
-        .finish()
+    Legend::new(voice).finish()
 }
 
 /// The notes on the matches. Without two topics to compare, [`pair::notes`] returns notes on the producers instead.

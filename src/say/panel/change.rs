@@ -44,7 +44,7 @@ pub(super) const TEXT: PanelText = PanelText {
         if voice.report.has_only_settings() { &[] } else { &["change", "change-curve", "change-flows"] }
     },
     tables: &[("change", tables::keys), ("change-curve", tables::by_count), ("change-flows", tables::flows)],
-    legend: |voice| mapping::legend_with(voice, ["legend.stays", "legend.moves"]),
+    legend: mapping::legend,
     notes,
     subject,
     mark,

@@ -88,33 +88,10 @@ fn advice(voice: &Voice) -> Option<String> {
     }))
 }
 
+/// The remark on the Load chart.
 pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    let (report, topics) = (voice.report, voice.pair());
-    let has_cards = !report.load.candidates.is_empty();
-    let heats = || {
-        let cards = report.load.candidates.iter().map(|candidate| report.candidate_heat(candidate));
-        topics.iter().map(|topic| report.heat(topic.id)).chain(cards)
-    };
-    let [has_neighbours, has_buckets] =
-        [Tone::BesideHotKey, Tone::Bucket].map(|tone| heats().any(|heat| heat.has(tone)));
-    let has_hot_partition = heats().any(|heat| heat.is_orange);
-    let pale = match (has_neighbours, has_buckets) {
-        (true, true) => "legend.besideHot.salted",
-        (true, false) => "legend.besideHot",
-        _ if has_hot_partition => "legend.salted.other",
-        _ => "legend.salted",
-    };
-    let has_spread_records =
-        voice.topics().any(|topic| topic.load.spread_weight > 0.0 && topic.load.seen_null_keys.is_none());
-    Legend::new(voice)
-        .entry_if(has_hot_partition, Swatch::HotBar, "legend.hotPartition")
-        .entry_if(has_neighbours || has_buckets, Swatch::MismatchedCell, pale)
-        .entry_if(has_cards, Swatch::DottedLine, "legend.fair")
-        .entry_if(!has_cards && !report.settings.workload.is_empty(), Swatch::Tick, "legend.expected")
-        .entry_if(has_spread_records, Swatch::DottedBar, "legend.drawn")
-        .entry_if(topics.iter().any(|topic| topic.load.seen_null_keys.is_some()), Swatch::DottedBar, "legend.seen")
-        .entry_if(topics.iter().any(|topic| topic.load.partitions_per_bar() > 1), Swatch::None, "legend.groupedBars")
-        .finish()
+    let has_groups = voice.pair().iter().any(|topic| topic.load.partitions_per_bar() > 1);
+    Legend::new(voice).entry_if(has_groups, Swatch::None, "legend.groupedBars").finish()
 }
 
 /// The statistics under the chart, each with one value per topic.

@@ -180,54 +180,37 @@ pub(super) fn question(voice: &Voice) -> Sentence {
     missing::ask_for_lookup(voice)
 }
 
-pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    if voice.report.shown().maps_as_load() {
-        return load::legend(voice);
+/// The messages for a match and a mismatch in the Mapping chart.
+#[cfg(feature = "chart")]
+pub(in crate::say) fn outcome_messages(voice: &Voice) -> [&'static str; 2] {
+    if voice.panel == crate::scenario::Panel::Change {
+        ["legend.stays", "legend.moves"]
+    } else if voice.report.shown().has_mapping_bars() {
+        bars::legend_messages(voice)
+    } else {
+        ["legend.level", "legend.crosses"]
     }
-    if voice.report.shown().has_mapping_bars() {
-        return legend_with(voice, bars::legend_messages(voice));
-    }
-    legend_with(voice, ["legend.level", "legend.crosses"])
 }
 
-/// The legend of the Mapping chart, with these messages for a match and a mismatch.
-pub(super) fn legend_with(voice: &Voice, [same, different]: [&str; 2]) -> Vec<LegendEntry> {
+/// The remarks on the Mapping chart.
+pub(super) fn legend(voice: &Voice) -> Vec<LegendEntry> {
     let report = voice.report.shown();
-    let Report { alignment, settings, .. } = report;
-    let swatches = if report.possible().is_some() {
-        [Swatch::SolidLine, Swatch::DashedLine]
-    } else if report.has_mapping_bars() {
-        [Swatch::MatchingBar, Swatch::MissingBar]
-    } else if !report.mapping.names_keys {
-        [Swatch::SolidLine, Swatch::ThinLine]
-    } else {
-        [Swatch::SolidLineWithDot, Swatch::DashedLineWithDiamond]
+    if report.maps_as_load() {
+        return load::legend(voice);
+    }
+    let remark = match report.possible() {
+        Some(Possible::FanOut(_)) => Some("legend.fanOut"),
+        Some(Possible::Pairs(Pairs::SameHash)) => Some("legend.possiblePairs.sameHash"),
+        Some(Possible::Pairs(Pairs::Independent)) => Some("legend.possiblePairs"),
+        None if report.only_key_and_partition().is_some() => None,
+        None if report.is_single() && report.has_partition_shares() => Some("legend.partitions"),
+        None if report.is_single() => Some("legend.partitions.plain"),
+        None => report.has_traffic_widths().then_some("legend.width"),
     };
-    let (has_match, has_mismatch, remark) = match report.possible() {
-        Some(Possible::FanOut(key)) => {
-            let in_both = settings.a.partitions.min(settings.b.partitions);
-            (key.a.or(key.b).is_some_and(|fixed| fixed < in_both), !report.is_single(), Some("legend.fanOut"))
-        }
-        Some(Possible::Pairs(pairs)) => {
-            let remark = match pairs {
-                Pairs::SameHash => "legend.possiblePairs.sameHash",
-                Pairs::Independent => "legend.possiblePairs",
-            };
-            (true, alignment.chance != Some(1.0), Some(remark))
-        }
-        None if report.only_key_and_partition().is_some() => (false, false, None),
-        None if report.is_single() && report.has_partition_shares() => (false, false, Some("legend.partitions")),
-        None if report.is_single() => (false, false, Some("legend.partitions.plain")),
-        None => (
-            alignment.keys_together > 0,
-            alignment.keys_apart > 0,
-            report.has_traffic_widths().then_some("legend.width"),
-        ),
-    };
-    let legend =
-        Legend::new(voice).entry_if(has_match, swatches[0], same).entry_if(has_mismatch, swatches[1], different);
-    let legend = legend.entry_if(voice.followed.is_some(), Swatch::Selectable, "bars.select");
-    legend.entry_if(remark.is_some(), Swatch::None, remark.unwrap_or_default()).finish()
+    Legend::new(voice)
+        .entry_if(voice.followed.is_some(), Swatch::Selectable, "bars.select")
+        .entry_if(remark.is_some(), Swatch::None, remark.unwrap_or_default())
+        .finish()
 }
 
 /// What a fix would change: the share of matching keys, and the traffic that a join misses. A fix of the assignor changes neither, so

@@ -202,19 +202,11 @@ fn shown_tables(voice: &Voice) -> &'static [&'static str] {
     }
 }
 
-/// Each kind of mark that the chart has.
+/// The remark on the Slots chart.
 fn legend(voice: &Voice) -> Vec<LegendEntry> {
-    let (blocks, redis) = (voice.report.slot_blocks(None), &voice.report.redis);
-    let has_group = |is_together| blocks.iter().any(|block| block.is_group() && block.slot.is_some() == is_together);
-    // Of many ids under patterns, the chart has only the ids.
-    let has_names = !blocks.is_empty() && (voice.report.settings.literal_keys || redis.is_small());
+    let redis = &voice.report.redis;
     let has_hidden_groups = redis.tagging.as_ref().is_some_and(|tagging| tagging.groups > 1) && !redis.is_small();
-    Legend::new(voice)
-        .entry_if(has_group(true), Swatch::Dot, "legend.sharedSlot")
-        .entry_if(has_group(false), Swatch::Diamond, "legend.twoSlots")
-        .entry_if(has_names, Swatch::Underline, "legend.hashed")
-        .entry_if(has_hidden_groups && voice.is_in_page, Swatch::Selectable, "legend.findGroup")
-        .finish()
+    Legend::new(voice).entry_if(has_hidden_groups && voice.is_in_page, Swatch::Selectable, "legend.findGroup").finish()
 }
 
 /// What a caption says was analyzed: the key patterns or, for literal keys, the number of masters.

@@ -97,7 +97,7 @@ fn assert_lines_have_two_fifths(report: &Report, look: &Look) {
 #[test]
 fn a_full_cell_names_its_heaviest_keys_and_counts_the_others() {
     let rows: Vec<_> = (1..=30).map(|weight| format!("shop-{weight},{weight}")).collect();
-    let report = reported("v1:a=1&b=1", Some(&rows.join("\n")));
+    let report = reported("v1:a=1&b=1&by=keys", Some(&rows.join("\n")));
     let drawn = texts(Chart::Matrix, &report, &Told("height=100").look(Chart::Matrix, 358.0));
     let in_cell: Vec<_> = drawn.iter().map(|(text, _)| &**text).skip_while(|text| *text != "shop-30").collect();
     assert_eq!(in_cell, ["shop-30", "shop-29", "shop-28", "shop-27", "+26"]);

@@ -148,7 +148,9 @@ fn assert_labels_are_at_their_marks(chart: Chart, report: &Report, look: &Look, 
                     last,
                 })
             });
-        let cell = row.a.zip(row.b).map(|(a, b)| Pick::Pair { a, b }).filter(|_| chart == Chart::Matrix);
+        let first = |partition: u32| partition - partition % report.alignment.group.max(1);
+        let cell =
+            row.a.zip(row.b).map(|(a, b)| Pick::Pair { a: first(a), b: first(b) }).filter(|_| chart == Chart::Matrix);
         let marks: Vec<_> = partitions
             .chain(cell)
             .filter_map(|pick| hits.bounds(&pick))
@@ -233,21 +235,27 @@ fn assert_bars_show_the_traffic(report: &Report, look: &Look, case: &str) {
     }
 }
 
-/// Each bar of Load is as long as its share, on one scale for both topics.
+/// Each bar of Load is as long as its share, on one scale for both topics if both have rows or both have columns.
 fn assert_load_shows_the_traffic(report: &Report, look: &Look, case: &str) {
     /// The gap above a segment, and rounding.
     const TOLERANCE: f64 = 2.5;
     let (drawn, hits) = record(Chart::Load, report, look);
-    let colors = [Theme::LIGHT.line2, Theme::LIGHT.rest, Theme::LIGHT.off, Theme::LIGHT.off_mid];
+    let colors = [Theme::LIGHT.line2, Theme::LIGHT.rest, Theme::LIGHT.off];
     let parts: Vec<_> = colors.iter().flat_map(|color| rects(&drawn, color.bytes())).collect();
-    let has_columns = drawn.iter().any(|mark| matches!(mark, Drawn::Text { text, .. } if text.starts_with("busiest")));
-    let (axis, mut bars) = (usize::from(has_columns), Vec::new());
+    let mut bars_by_axis = [Vec::new(), Vec::new()];
     for (topic, load) in
         [(TopicId::A, &report.load.a), (TopicId::B, &report.load.b)].into_iter().take(report.settings.topics as usize)
     {
+        let bounds = |bar: &copartition::report::load::Bar| {
+            hits.bounds(&Pick::Partition { topic, partition: bar.first, last: bar.last }).unwrap()
+        };
+        let has_columns = load
+            .bars
+            .iter()
+            .any(|bar| bounds(bar)[0] > bounds(&load.bars[0])[0] + 1.0 || bounds(bar)[2] < look.width / 4.0);
+        let (axis, bars) = (usize::from(has_columns), &mut bars_by_axis[usize::from(has_columns)]);
         for bar in load.bars.iter().filter(|bar| bar.share > 0.0) {
-            let [x, y, width, height] =
-                hits.bounds(&Pick::Partition { topic, partition: bar.first, last: bar.last }).unwrap();
+            let [x, y, width, height] = bounds(bar);
             // The region of one of the busiest includes its row below the columns.
             if has_columns && width > look.width / 4.0 {
                 continue;
@@ -263,10 +271,12 @@ fn assert_load_shows_the_traffic(report: &Report, look: &Look, case: &str) {
             bars.extend((width >= 3.0).then_some((bar.share, (end - start).max(0.0))));
         }
     }
-    let (peak, tallest) =
-        bars.iter().fold((0.0_f64, 0.0_f64), |(peak, tallest), bar| (peak.max(bar.0), tallest.max(bar.1)));
-    for (share, height) in bars {
-        assert!((height - tallest * share / peak).abs() <= TOLERANCE, "{case}: {height} px for {share} in Load");
+    for bars in bars_by_axis {
+        let (peak, tallest) =
+            bars.iter().fold((0.0_f64, 0.0_f64), |(peak, tallest), bar| (peak.max(bar.0), tallest.max(bar.1)));
+        for (share, height) in bars {
+            assert!((height - tallest * share / peak).abs() <= TOLERANCE, "{case}: {height} px for {share} in Load");
+        }
     }
 }
 

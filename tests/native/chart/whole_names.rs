@@ -91,9 +91,9 @@ fn accounts(weight: fn(u32) -> u32) -> String {
 }
 
 #[test]
-fn long_keys_give_load_three_badges_with_lines_and_a_count_after_each_bar() {
+fn keys_too_long_to_stack_give_load_three_badges_with_lines_and_a_count_after_each_bar() {
     let report = reported("v1:origin=own&a=6&b=8&panel=load", Some(&accounts(|rank| 9_000 / rank)));
-    let look = Told("height=420").look(Chart::Load, 800.0);
+    let look = Told("height=420").look(Chart::Load, 620.0);
     let drawn: Vec<_> = texts(Chart::Load, &report, &look).into_iter().map(|(text, _)| text).collect();
     let count = |text: &str| drawn.iter().filter(|other| *other == text).count();
     assert_eq!(["#1", "#2", "#3", "#4", "26% of traffic"].map(count), [3, 3, 3, 0, 1], "{drawn:?}");

@@ -55,8 +55,9 @@ fn the_legend_has_only_the_lines_that_are_drawn() {
     for (fields, has_mismatch) in [("", false), ("rows=", false), ("rows=&b=18", true), ("rows=&b.client=sarama", true)]
     {
         let report = join(&format!("a.client=java&b.client=java&{fields}"));
-        let said = Voice::new(&report, &Words::of(Lang::En)).all();
-        assert_eq!(said.charts.len(), 1, "{fields}");
-        assert_eq!(said.legend.iter().any(|entry| entry.text == "different partition"), has_mismatch, "{fields}");
+        let voice = Voice::new(&report, &Words::of(Lang::En));
+        assert_eq!(voice.all().charts.len(), 1, "{fields}");
+        let legend = crate::support::legend(&voice);
+        assert_eq!(legend.iter().any(|entry| entry.text == "different partition"), has_mismatch, "{fields}");
     }
 }

@@ -30,7 +30,7 @@ fn the_number_of_keys_is_no_cause_of_skew_where_it_is_average() {
 fn under_a_salt_the_legend_names_the_buckets() {
     let has_entry = |salt: u32, text: &str| {
         let report = read(&format!("a=6&a.salt={salt}&panel=load&patterns=t-<1..500>&shares=globex,40"));
-        voice(&report).legend().iter().any(|entry| entry.text.contains(text))
+        crate::support::legend(&voice(&report)).iter().any(|entry| entry.text.contains(text))
     };
     assert!(!has_entry(0, "buckets") && has_entry(4, "buckets"));
 }
@@ -71,4 +71,25 @@ fn an_even_load_with_rejected_rows_has_a_reservation_in_its_link_too() {
 fn a_global_join_without_a_matching_key_says_none() {
     let rest = voice(&read("topics=2&join=global&rows=a;b;c&a=60&b=71")).sentence().rest.plain();
     assert!(rest.starts_with("None of the 3 keys"), "{rest}");
+}
+
+#[test]
+fn keys_in_a_command_are_quoted_as_redis_cli_needs() {
+    for (row, argument) in
+        [("bob", "user:{bob}"), ("ACME Corp", r#""user:{ACME Corp}""#), ("5%22 disk", r#""user:{5\" disk}""#)]
+    {
+        let report = read(&format!("origin=own&panel=redis&redis.keys=auto&redis.tags=on&rows={row};x"));
+        let rest = voice(&report).conditional().sentence().rest.plain();
+        assert!(rest.starts_with(&format!("MGET {argument} ")), "{rest}");
+    }
+}
+
+#[test]
+fn a_plan_says_on_its_chart_that_a_count_is_for_the_join() {
+    use copartition::chart::{Chart, Look, svg};
+    let has_reason = |fields| {
+        let report = read(&format!("panel=plan&a=6&{fields}"));
+        svg(Chart::Plan, &report, &Look::new(Chart::Plan, 692.0, voice(&report).labels())).contains("for the join: 8")
+    };
+    assert_eq!(["topics=2&b=8&join=keyed", "members=8"].map(has_reason), [true, false]);
 }

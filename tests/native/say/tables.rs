@@ -8,7 +8,7 @@ use copartition::{
     scenario::{Lang, link, preset},
 };
 
-use crate::support::golden::golden;
+use crate::support::{golden::golden, legend};
 
 /// The first rows of a table are written down, and of the next ones those with a mark; of a trace all.
 const ROWS: usize = 4;
@@ -76,7 +76,7 @@ fn everything(lang: Lang, scenarios: &str) -> String {
         for one in voice.measures() {
             each("measure", &[one.id.into(), one.label].into_iter().chain(one.values).collect::<Vec<_>>());
         }
-        voice.legend().into_iter().for_each(|entry| each("legend", &[entry.swatch.into(), entry.text]));
+        legend(&voice).into_iter().for_each(|entry| each("legend", &[entry.swatch.into(), entry.text]));
     }
     out
 }

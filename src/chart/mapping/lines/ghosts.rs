@@ -41,13 +41,11 @@ pub(super) struct Ghost {
 pub(super) fn apply_transition(pen: &Pen, key_lines: &mut [Line], states: &States) -> Vec<Ghost> {
     let Some(before) = pen.before() else { return Vec::new() };
     let previous = before.charted_report();
-    let progress = before.progress;
     if !previous.mapping.has_few_keys || previous.is_single() {
         return Vec::new();
     }
     let (old_lines, _) = lay_out(&mut Lanes::new(pen, previous), previous, states);
-    // Quadratic ease-out.
-    let remaining = (1.0 - progress) * (1.0 - progress);
+    let remaining = before.remaining();
     let mut ghosts = Vec::new();
     for (line_index, line) in key_lines.iter_mut().enumerate() {
         // `name` identifies a key across reports. Different keys can have the same label.

@@ -105,15 +105,7 @@ impl<'a> Frame<'a> {
 
     /// A row's key in a topic: `alice` for its value, and `alice?` for its lookup.
     pub fn key_text(&self, side: Side, row: &Lookup) -> String {
-        self.key_within(side, row, self.layout.max_key_chars)
-    }
-
-    /// The same for a chip in a lane.
-    pub fn lane_text(&self, side: Side, row: &Lookup) -> String {
-        self.key_within(side, row, self.layout.lane_key_chars)
-    }
-
-    fn key_within(&self, side: Side, row: &Lookup, columns: usize) -> String {
+        let columns = self.layout.key_columns;
         let Lookup { key: value_key, key_b: lookup_key, .. } = row;
         let (key, suffix) = match side {
             Side::A => (value_key, ""),

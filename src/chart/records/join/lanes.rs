@@ -90,7 +90,7 @@ fn draw_records(pen: &mut Pen, frame: &Frame, side: Side, Lane { partitions, rec
     let (total, number) = (shown.len(), partitions.first().to_string());
     let number_width = Font::MEDIUM.text_width(&number);
     let fits = |rows: &[(usize, &Lookup)]| {
-        let chips_width: f64 = rows.iter().map(|(_, row)| chip_width(&frame.lane_text(side, row)) + CHIP_GAP).sum();
+        let chips_width: f64 = rows.iter().map(|(_, row)| chip_width(&frame.key_text(side, row)) + CHIP_GAP).sum();
         let overflow_width = if rows.len() < total { OVERFLOW_WIDTH } else { 0.0 };
         chips_width + overflow_width <= lane.width - number_width - 2.0 * NUMBER_PADDING
     };
@@ -107,7 +107,7 @@ fn draw_records(pen: &mut Pen, frame: &Frame, side: Side, Lane { partitions, rec
     };
     let mut offset = CHIP_INSET;
     for &(index, row) in &shown {
-        let text = frame.lane_text(side, row);
+        let text = frame.key_text(side, row);
         let width = chip_width(&text);
         let rect = chip_rect(x(offset).min(x(offset + width)), lane.center_y(), width);
         let chip = match (side, index == frame.followed_index) {

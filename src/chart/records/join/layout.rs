@@ -113,10 +113,8 @@ pub(super) struct Layout {
     pub producers: [Rect; 2],
     /// The card for the join's result.
     pub output: Rect,
-    /// The maximum length of a key in a chip.
-    pub max_key_chars: usize,
-    /// The same in a lane.
-    pub lane_key_chars: usize,
+    /// The maximum length of a key. All chips have the same, so that a key has one short name.
+    pub key_columns: usize,
 }
 
 impl Layout {
@@ -135,8 +133,7 @@ impl Layout {
             groups: Grouping::new(report, store_kind, followed, arrangement).groups(),
             producers: [Rect::default(); 2],
             output: Rect::default(),
-            max_key_chars: key_chars,
-            lane_key_chars: key_chars,
+            key_columns: key_chars,
         };
         let longest = key_labels::widest(report);
         match arrangement {
@@ -150,20 +147,19 @@ impl Layout {
     /// Sets every rectangle of the wide layout: the stores from top to bottom, centred, with lanes and a producer on each side.
     fn place_rows(&mut self, &Look { width, height, .. }: &Look, spacing: &rows::Spacing, longest_key: usize) {
         let producer_width =
-            if self.max_key_chars == KEY_CHARS { rows::PRODUCER_WIDTH } else { rows::SHORT_KEY_PRODUCER_WIDTH };
+            if self.key_columns == KEY_CHARS { rows::PRODUCER_WIDTH } else { rows::SHORT_KEY_PRODUCER_WIDTH };
         let store_width = clamp(width * rows::STORE_WIDTH_FRACTION, rows::MIN_STORE_WIDTH, rows::MAX_STORE_WIDTH);
-        let min_lane_width = Font::KEY.width(self.lane_key_chars) + rows::BESIDE_KEY;
-        // A longer key widens the store and both producers, at the expense of the lanes.
+        let min_lane_width = Font::KEY.width(self.key_columns) + rows::BESIDE_KEY;
+        // A longer key widens the store, both producers and both lanes.
         let spare = width
             - store_width
             - 2.0 * (producer_width + rows::STORE_TO_LANE + rows::LANE_TO_PRODUCER + min_lane_width);
-        let extra = Font::KEY.columns_in(spare.max(0.0) / 3.0).min(longest_key.saturating_sub(self.max_key_chars));
-        self.max_key_chars += extra;
+        let extra = Font::KEY.columns_in(spare.max(0.0) / 5.0).min(longest_key.saturating_sub(self.key_columns));
+        self.key_columns += extra;
         let [producer_width, store_width] = [producer_width, store_width].map(|width| width + Font::KEY.width(extra));
         let store_x = (width - store_width) / 2.0;
-        let lane_width =
-            (store_x - producer_width - (rows::STORE_TO_LANE + rows::LANE_TO_PRODUCER)).min(rows::MAX_LANE_WIDTH);
-        self.lane_key_chars += Font::KEY.columns_in((lane_width - min_lane_width).max(0.0));
+        let lane_width = (store_x - producer_width - (rows::STORE_TO_LANE + rows::LANE_TO_PRODUCER))
+            .min(rows::MAX_LANE_WIDTH + Font::KEY.width(extra));
         let lane_x = [store_x - rows::STORE_TO_LANE - lane_width, store_x + store_width + rows::STORE_TO_LANE];
 
         let row_count = |group: &StoreGroup| {
@@ -220,7 +216,7 @@ impl Layout {
             width - ((count - expanded) * columns::COLLAPSED_STORE_WIDTH + columns::STORE_GAP * (count - 1.0));
         let expanded_width = (available / expanded).min(columns::MAX_STORE_WIDTH);
         let key_room = expanded_width.min(width / 2.0) - columns::BESIDE_KEY;
-        self.max_key_chars = self.max_key_chars.max(Font::KEY.columns_in(key_room.max(0.0)));
+        self.key_columns = self.key_columns.max(Font::KEY.columns_in(key_room.max(0.0)));
         let mut x = (available - expanded_width * expanded) / 2.0;
         for group in &mut self.groups {
             let store_width = if group.stores.is_expanded { expanded_width } else { columns::COLLAPSED_STORE_WIDTH };

@@ -43,6 +43,13 @@ fn a_cause_has_the_same_goal_in_every_panel() {
 }
 
 #[test]
+fn a_goal_names_hot_keys_only_if_its_ways_divide_them() {
+    let rows = "acme-logistics-eu-west-1-prod,9400;globex-retail-us-east-2-prod,4100;initech-payments-ap-south-1-prod,2600;a,6000";
+    let goal = goal_of(&format!("origin=own&a=6&b=8&a.name=orders&join=keyed&panel=load&load.of=a&rows={rows}"));
+    assert_eq!(goal.as_deref(), Some("Spread the load of orders"));
+}
+
+#[test]
 fn each_way_has_its_result() {
     let report = open("").1;
     let ways = all(&Voice::new(&report, &Words::of(Lang::En)));

@@ -62,6 +62,7 @@ pub(in crate::say) fn describe_partition(voice: &Voice, source: Source) -> Optio
 }
 
 /// The legend's messages for the matching and the mismatched part of a bar.
+#[cfg(feature = "chart")]
 pub(super) fn legend_messages(voice: &Voice) -> [&'static str; 2] {
     if shows_traffic(voice) {
         ["bars.traffic.matches", "bars.traffic.misses"]

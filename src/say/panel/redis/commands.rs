@@ -122,7 +122,7 @@ fn command_line(voice: &Voice, row: &CommandRow) -> Text {
 fn argument(word: &Word) -> Text {
     let is_key = word.slot.is_some();
     if is_key {
-        return marked_key(word).into();
+        return super::headline::key_argument(marked_key(word));
     }
     // A word that is not a key has all of its text in `before`.
     let text = &word.before;

@@ -4,7 +4,7 @@ use alloc::string::ToString;
 
 use super::{
     groups,
-    headline::{marked_key, unit},
+    headline::{key_argument, marked_key, unit},
     prefixes::slot_as_typed,
 };
 use crate::{
@@ -82,7 +82,7 @@ fn about_id(voice: &Voice, example: &Example) -> Option<Text> {
     members.windows(2).find(|two| two[0].id == two[1].id)?;
     let [a, b] = example.pair()?.map(|member| &member.key);
     let reply = if a.slot == b.slot { "prefixes.runs" } else { "prefixes.fails" };
-    let reply = voice.message_with(reply, &values![a = marked_key(a), b = marked_key(b)]);
+    let reply = voice.message_with(reply, &values![a = key_argument(marked_key(a)), b = key_argument(marked_key(b))]);
     Some(Text::join([reply].into_iter().chain(slot_as_typed(voice, &example.group.part))))
 }
 

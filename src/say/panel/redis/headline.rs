@@ -332,6 +332,23 @@ fn slot_and_master(voice: &Voice, key: &RedisKey) -> Text {
     voice.message_with(if key.master.is_some() { "literal.key" } else { "literal.key.unassigned" }, &values)
 }
 
+/// A [marked key](marked_key) as an argument of a command, in quotes if redis-cli needs them.
+pub(super) fn key_argument(mut key: Piece) -> Text {
+    let Piece::Redis { before, hashed, after, .. } = &mut key else { return key.into() };
+    let name = [before.as_str(), hashed, after].concat();
+    // A label has a dot for a space at either end.
+    if !name.is_empty() && !name.contains([' ', '·', '"', '\'']) {
+        return key.into();
+    }
+    for part in [before, hashed, after] {
+        *part = part.replace('\\', "\\\\").replace('"', "\\\"");
+    }
+    let mut text = Text::from("\"");
+    text.extend(key);
+    text.extend("\"");
+    text
+}
+
 /// A Redis key with its hashed part marked.
 pub(super) fn marked_key(key: &RedisKey) -> Piece {
     Piece::Redis { before: key.before.clone(), hashed: key.hashed.clone(), after: key.after.clone(), blamed: false }

@@ -3,7 +3,7 @@
 
 use alloc::string::ToString;
 
-use super::headline::marked_key;
+use super::headline::{key_argument, marked_key};
 use crate::{
     report::{
         Report,
@@ -30,7 +30,7 @@ pub(super) fn headline(voice: &Voice) -> Option<Sentence> {
     };
     let example = redis.example.as_ref()?;
     let [a, b] = &example.keys[..] else { return None };
-    let values = values![a = marked_key(a), b = marked_key(b), n = n, m = ids];
+    let values = values![a = key_argument(marked_key(a)), b = key_argument(marked_key(b)), n = n, m = ids];
     let comparison = slot_as_typed(voice, &example.key).unwrap_or_else(|| voice.message_with(toggled, &values));
     let rest = Text::join([voice.message_with(reply, &values), comparison]);
     Some(Sentence::new(voice.plural_message(lead, &values, ids), rest))
