@@ -26,7 +26,10 @@ use super::{
     state::States,
     topic_labels,
 };
-use crate::{report::Report, text::labels::fill_all};
+use crate::{
+    report::Report,
+    text::labels::{fill, fill_all},
+};
 
 pub(super) mod candidate;
 mod columns;
@@ -81,12 +84,31 @@ pub(super) fn compose(pen: &mut Pen, chart: Chart, report: &Report, states: &Sta
         }
     }
     footnotes.draw(pen, report, bottom);
-    if let Some(marked) = states.marked_keys().pop().filter(|key| key.role != Role::Typed) {
-        let name = key_labels::in_topic(marked.key, sides[0]);
-        let names_it = |mark: &Mark| matches!(mark, Mark::Text { text, font: Font::STRONG_KEY, .. } if text == name);
-        if footnotes.badge(name).is_none() && !pen.scene.marks.iter().any(names_it) {
-            marked.pill(sides[0], pen.look.width).draw(pen, (0.0, pen.look.height - footnotes::LINE / 2.0));
-        }
+    draw_last_line(pen, &topics, &footnotes, states, sides[0]);
+}
+
+/// Names the selected key if the chart has not, or else gives a hot key's share that had no room.
+fn draw_last_line(pen: &mut Pen, topics: &[Topic], footnotes: &Footnotes, states: &States, side: Side) {
+    let (labels, y) = (&pen.look.labels, pen.look.height - footnotes::LINE / 2.0);
+    let has_text = |is_it: &dyn Fn(&str, Font) -> bool| {
+        pen.scene.marks.iter().any(|mark| matches!(mark, Mark::Text { text, font, .. } if is_it(text, *font)))
+    };
+    let selected = states.marked_keys().pop().filter(|marked| {
+        let name = key_labels::in_topic(marked.key, side);
+        let is_named = || has_text(&|text, font| font == Font::STRONG_KEY && text == name);
+        marked.role != Role::Typed && footnotes.badge(name).is_none() && !is_named()
+    });
+    let hot_key = topics.iter().find_map(|topic| {
+        let key =
+            topic.rows.get(topic.leading?)?.segments.iter().find(|key| key.id.is_some() && key.id == topic.headline)?;
+        let share = number::percent(key.share, labels);
+        let text = format!("{} {}", key.name?, fill(labels.traffic_share(), &share));
+        (!has_text(&|text, _| text.split(' ').any(|word| word == share))).then_some(text)
+    });
+    if let Some(marked) = selected {
+        marked.pill(side, pen.look.width).draw(pen, (0.0, y));
+    } else if let Some(text) = hot_key.filter(|text| Font::LABEL.text_width(text) <= pen.look.width) {
+        pen.text_left((0.0, y), Font::LABEL, pen.theme.ink2, &text);
     }
 }
 

@@ -58,7 +58,7 @@ impl World {
     }
 
     fn partitions(&self, key: &Key) -> [u32; 2] {
-        self.counts.map(|count| (murmur2(key.name.as_bytes()) as u32 & 0x7fff_ffff) % count)
+        self.counts.map(|count| (murmur2(key.name.as_bytes()) & 0x7fff_ffff) % count)
     }
 
     /// Each partition's load, divided by the mean.

@@ -4,7 +4,7 @@ import { expect, open, settled, test } from './support.mjs';
 
 const HOT = 'v1:origin=own&topics=2&join=keyed&a=6&b=8&rows=acme,60;globex,9;initech,8;hooli,7;stark,6;wonka,5';
 const entries = (page) => page.locator('.legend .entries li');
-const fewer = (page) => page.getByRole('button', { name: /fewer partitions/i }).last();
+const fewer = (page) => page.getByRole('button', { name: 'Remove a partition from topic-2' });
 
 test('the legend follows the marks of each panel', async ({ page }) => {
   await open(page, `${HOT}&panel=load`, false);

@@ -66,13 +66,11 @@ pub(super) struct Labeller<'a> {
     end: f64,
     pub labels: Vec<Label>,
     pub named: u32,
-    /// The ids of the hot keys whose segments have only their share.
-    with_shares: Vec<Option<u32>>,
 }
 
 impl<'a> Labeller<'a> {
     pub const fn new(pen: &'a Pen, row: &'a Row, width: f64, end: f64) -> Self {
-        Self { pen, row, width, end, labels: Vec::new(), named: 0, with_shares: Vec::new() }
+        Self { pen, row, width, end, labels: Vec::new(), named: 0 }
     }
 
     /// Each segment but the draft, with the pixel at which its text starts and the room for that.
@@ -89,20 +87,15 @@ impl<'a> Labeller<'a> {
         self.labels.iter().map(|label| label.right() + GAP).fold((self.row.length * self.width).round(), f64::max) + GAP
     }
 
-    /// Adds a key's whole name if it fits. A hot key's needs its share, unless its segment has that already.
+    /// Adds a key's whole name if it fits, with its share if it is hot and that fits too.
     fn add_name(&mut self, segment: &Segment, x: f64, room: f64, color: Rgb) -> bool {
-        let font = if segment.emphasis > Emphasis::None || segment.tone == Tone::HotKey {
-            Font::STRONG_KEY
-        } else {
-            Font::KEY
-        };
+        let is_hot = segment.tone == Tone::HotKey;
+        let font = if is_hot || segment.emphasis > Emphasis::None { Font::STRONG_KEY } else { Font::KEY };
         let Some(name) = segment.name.and_then(|name| key_labels::whole(name, font.columns_in(room))) else {
             return false;
         };
-        let is_hot = segment.tone == Tone::HotKey;
         let with_share = is_hot.then(|| format!("{name} {}", self.share(segment)));
-        let alone = || (!is_hot || self.with_shares.contains(&segment.id)).then(|| name.into());
-        let Some(text) = with_share.filter(|text| font.text_width(text) <= room).or_else(alone) else { return false };
+        let text = with_share.filter(|text| font.text_width(text) <= room).unwrap_or_else(|| name.into());
         let x = x + ((room - 1.0 - font.text_width(&text)) / 2.0).clamp(0.0, GAP - PADDING);
         self.labels.push(Label { x, text, style: Some((font, color)) });
         self.named += 1;
@@ -119,8 +112,19 @@ impl<'a> Labeller<'a> {
         if segment.tone == Tone::HotKey && GAP - PADDING + Font::STRONG.text_width(&text) <= room {
             let style = Some((Font::STRONG, text_color(self.pen, segment.tone)));
             self.labels.push(Label { x: x + GAP - PADDING, text, style });
-            self.with_shares.push(segment.id);
         }
+    }
+
+    /// Whether a hot key has its share and its name only if the name follows the bar.
+    fn needs_name_after(&self, segment: &Segment, room: f64) -> bool {
+        let Some(name) = segment.name.filter(|_| segment.tone == Tone::HotKey) else { return false };
+        let width = Font::STRONG_KEY.text_width(name);
+        width + Font::STRONG_KEY.width(self.share(segment).len() + 1) > room && width <= self.room_after()
+    }
+
+    /// For one more name after the bar.
+    fn room_after(&self) -> f64 {
+        self.end - self.next() - self.more(1).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text))
     }
 
     /// Adds the names that fit, at most `max_after` of them after the bar. The first is the heaviest key's, and the next a typed one's.
@@ -129,16 +133,16 @@ impl<'a> Labeller<'a> {
         let mut others = Vec::new();
         for (segment, x, room) in self.segments() {
             let may_lead = segment.share >= most || self.named > 0;
-            if !(may_lead && self.add_name(segment, x, room, text_color(self.pen, segment.tone))) {
+            let is_after = max_after > 0 && others.is_empty() && self.needs_name_after(segment, room);
+            if is_after || !(may_lead && self.add_name(segment, x, room, text_color(self.pen, segment.tone))) {
                 self.add_share(segment, x, room);
                 others.push(segment);
             }
         }
         others.order_by_key(|one| (self.named > 0 || one.share < most, one.emphasis != Emphasis::Followed));
         for segment in others.into_iter().take(max_after) {
-            let more = self.more(1).map_or(0.0, |text| GAP + Font::LABEL.text_width(&text));
             let color = if segment.tone == Tone::HotKey { theme.color_of(Meaning::HotKey) } else { theme.ink2 };
-            if !self.add_name(segment, self.next(), self.end - self.next() - more, color) {
+            if !self.add_name(segment, self.next(), self.room_after(), color) {
                 break;
             }
         }

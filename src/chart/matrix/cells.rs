@@ -6,7 +6,6 @@ use alloc::{
     format,
     string::{String, ToString},
     vec,
-    vec::Vec,
 };
 
 use super::{
@@ -14,7 +13,7 @@ use super::{
         COLUMN_LABEL_Y, FOCUS_OUTSET, SMALL_MARGIN_BOTTOM, SMALL_MARGIN_LEFT, draw_bracket, draw_letters, draw_titles,
         draw_tooltip,
     },
-    marks::{self, KeyMark, Shape, Sizes, Text},
+    marks::{self, Caption, KeyMark, Shape, Sizes},
 };
 use crate::{
     chart::{
@@ -229,7 +228,7 @@ pub(super) fn summary<'a>(
     };
     let shift = radius.and(text.as_ref()).map_or(0.0, |text| f64::midpoint(CELL_GAP, font.text_width(text)));
     let text =
-        text.map(|text| Text { indent: radius.map(|radius| radius + CELL_GAP), font, color: pen.theme.ink, text });
+        text.map(|text| Caption { indent: radius.map(|radius| radius + CELL_GAP), font, color: pen.theme.ink, text });
     (radius.is_some() || text.is_some()).then(|| KeyMark {
         key,
         is_match: cell.a == cell.b,

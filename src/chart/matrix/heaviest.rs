@@ -127,8 +127,12 @@ pub(super) fn badges<'a>(
 fn free_space(pen: &Pen, report: &Report, layout: &Layout) -> Space {
     let area = layout.plane.area(report);
     let mut space = Space::new(Rect { width: pen.look.width - area.x, ..area });
-    layout.marks.iter().for_each(|mark| space.reserve(mark.bounds()));
-    keys(report).iter().for_each(|key| space.reserve(target(layout, key)));
+    for mark in &layout.marks {
+        space.reserve(mark.bounds());
+    }
+    for key in keys(report) {
+        space.reserve(target(layout, key));
+    }
     space
 }
 

@@ -102,7 +102,12 @@ impl<'a> Layout<'a> {
             Self::of(plane, marks.into_iter().flatten().collect()).naming(pen, report, heaviest)
         };
         match Sizes::new(report, 0.0) {
-            Some(_) => names::LARGEST_RADII.into_iter().find_map(|radius| with_sizes(Sizes::new(report, radius))),
+            // The largest marks that cost no name.
+            Some(_) => {
+                let layouts =
+                    names::LARGEST_RADII.into_iter().filter_map(|radius| with_sizes(Sizes::new(report, radius)));
+                layouts.max_by_key(|layout| layout.marks.iter().filter(|mark| mark.key.is_some()).count())
+            }
             None => with_sizes(None),
         }
     }

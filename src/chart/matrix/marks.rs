@@ -77,7 +77,7 @@ pub(super) struct KeyMark<'a> {
     pub is_match: bool,
     pub center: Point,
     pub shape: Shape,
-    pub text: Option<Text>,
+    pub text: Option<Caption>,
 }
 
 #[derive(Clone, Copy)]
@@ -91,7 +91,7 @@ pub(super) enum Shape {
     Block(f64, f64),
 }
 
-pub(super) struct Text {
+pub(super) struct Caption {
     /// From the mark's centre to its start; `None` centres it.
     pub indent: Option<f64>,
     pub font: Font,
@@ -108,7 +108,7 @@ impl KeyMark<'_> {
             Shape::Block(width, height) => (width, height),
         };
         let mark = Rect::new(x - width / 2.0, y - height / 2.0, width, height);
-        self.text.as_ref().map_or(mark, |Text { indent, font, text, .. }| {
+        self.text.as_ref().map_or(mark, |Caption { indent, font, text, .. }| {
             let width = font.text_width(text);
             mark.union(Rect::new(x + indent.unwrap_or(-width / 2.0), y - NAME_HEIGHT / 2.0, width, NAME_HEIGHT))
         })
@@ -126,7 +126,7 @@ impl KeyMark<'_> {
             }
             Shape::Block(..) => pen.fill_rect(self.bounds(), pen.paint(meaning)),
         }
-        if let Some(Text { indent, font, color, text }) = &self.text {
+        if let Some(Caption { indent, font, color, text }) = &self.text {
             let anchor = if indent.is_some() { Anchor::Start } else { Anchor::Middle };
             pen.text((x + indent.unwrap_or(0.0), y), anchor, *font, *color, text);
         }
@@ -173,7 +173,7 @@ pub(super) fn of_cell<'a>(
     let radius = boxes.first().map_or(0.0, |first| first.width / 2.0);
     let width = NAME_INDENT + Font::STRONG.text_width(&text);
     if radius < MIN_DRAFT_RADIUS && !pen.is_small && width <= rect.width && rect.height >= NAME_HEIGHT {
-        let text = Text { indent: Some(NAME_INDENT - MAX_RADIUS), font: Font::STRONG, color: pen.theme.ink, text };
+        let text = Caption { indent: Some(NAME_INDENT - MAX_RADIUS), font: Font::STRONG, color: pen.theme.ink, text };
         let center = (rect.center_x() - width / 2.0 + MAX_RADIUS, rect.center_y());
         [KeyMark { text: Some(text), ..mark(None, center, Shape::Plain(MIN_DRAFT_RADIUS)) }].into()
     } else if radius < MIN_RADIUS {
@@ -186,18 +186,18 @@ pub(super) fn of_cell<'a>(
 
 /// The centres of marks with descending radii, in centred rows. Rows that would exceed the cell overlap.
 fn pack(radii: &[f64], rect: Rect) -> Vec<Point> {
-    let (mut centers, mut top, mut rest) = (Vec::new(), 0.0, radii);
-    while let Some(&largest) = rest.first() {
+    let (mut centers, mut top, mut others) = (Vec::new(), 0.0, radii);
+    while let Some(&largest) = others.first() {
         let (mut count, mut width) = (1, 2.0 * largest);
-        while let Some(next) = rest.get(count).filter(|next| width + GAP + 2.0 * *next <= rect.width - GAP) {
+        while let Some(next) = others.get(count).filter(|next| width + GAP + 2.0 * *next <= rect.width - GAP) {
             (count, width) = (count + 1, width + GAP + 2.0 * next);
         }
         let mut left = rect.center_x() - width / 2.0;
-        for radius in &rest[..count] {
+        for radius in &others[..count] {
             centers.push((left + radius, top + largest));
             left += 2.0 * radius + GAP;
         }
-        (top, rest) = (top + 2.0 * largest, &rest[count..]);
+        (top, others) = (top + 2.0 * largest, &others[count..]);
     }
     let squeeze = (rect.height / top).min(1.0);
     centers.into_iter().map(|(x, y)| (x, rect.center_y() + (y - top / 2.0) * squeeze)).collect()

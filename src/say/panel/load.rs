@@ -10,12 +10,7 @@ use alloc::{
 
 use super::{PanelText, partial_sample};
 use crate::{
-    report::{
-        Overall, Reason,
-        concern::Concern,
-        kind::SkewKind,
-        load::{advice::SkewAdvice, hot::Tone},
-    },
+    report::{Overall, Reason, concern::Concern, kind::SkewKind, load::advice::SkewAdvice},
     say::{
         LegendEntry, SaidFix, SaidMeasure, Sentence, Text, Voice,
         chart::{self, ChartKind},

@@ -116,10 +116,11 @@ export class View {
     csv(language: Language, id: string, from: number, to: number, for_sheets: boolean): Uint8Array | undefined;
     describedRows(): DescribedRows;
     dragShare(row: number, percent: number): boolean;
-    draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): boolean;
+    draw(chart: string, canvas: HTMLCanvasElement, options: DrawOptions): Drawn;
     editRows(language: Language, edit: RowEdit): EditedRows;
     editsForRecords(topic: string, name: string): string[];
     encodedTable(topic?: number | null): Uint8Array | undefined;
+    explain(language: Language, meanings: number): LegendEntry[];
     figure(language: Language, picture: string): string;
     followChange(previous: View, field?: string | null): void;
     forgetBefore(): void;
@@ -134,6 +135,7 @@ export class View {
     listSwitch(): TagSwitch | undefined;
     mark(language: Language, pick: string): string;
     markdown(language: Language, fix: string): string;
+    meanings(chart: string, options: DrawOptions): number;
     means(pick: string): Uint32Array;
     omitDefaultComparison(): void;
     pair(topic: string): Pair;
@@ -550,6 +552,11 @@ export interface DrawOptions {
     lastChange?: boolean;
     captioned?: boolean;
     clientIds?: string;
+}
+
+export interface Drawn {
+    meanings: number;
+    hasEarlier: boolean;
 }
 
 export interface EditedRows {
@@ -1229,7 +1236,7 @@ export interface SaidCaption {
     sign: string;
     chart: SaidChart | null;
     legend: LegendEntry[];
-    marks: LegendEntry[];
+    needsLegend: boolean;
 }
 
 export interface SaidChart {

@@ -29,7 +29,8 @@ fn marks(chart: Chart, report: &Report, look: &Look) -> Vec<(Option<u32>, [f64; 
         let mark = |pair: &[Drawn]| match *pair {
             [Drawn::Shape([left, top, right, bottom]), Drawn::Shape(_) | Drawn::Text { .. }] => {
                 let by = if right > left { 0.0 } else { 2.5 };
-                ((right - left - (bottom - top)).abs() < 1.0)
+                // The bitmap behind the marks can be square too.
+                ((right - left - (bottom - top)).abs() < 1.0 && right - left < 50.0)
                     .then_some((None, [left - by, top - by, right + by, bottom + by]))
             }
             _ => None,

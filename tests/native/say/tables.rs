@@ -76,7 +76,9 @@ fn everything(lang: Lang, scenarios: &str) -> String {
         for one in voice.measures() {
             each("measure", &[one.id.into(), one.label].into_iter().chain(one.values).collect::<Vec<_>>());
         }
-        legend(&voice).into_iter().for_each(|entry| each("legend", &[entry.swatch.into(), entry.text]));
+        for entry in legend(&voice) {
+            each("legend", &[entry.swatch.into(), entry.text]);
+        }
     }
     out
 }
