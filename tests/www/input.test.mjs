@@ -75,7 +75,8 @@ const IMPORTS = [
   ...LISTS.map((list) => ({ ...list, isFile: true })),
   { text: 'oak,5\nu-<1..2>\nhooli,10%', keys: ['oak', 'u-1', 'u-2', 'hooli'], isWeighted: true },
   { text: '["pine","teak"]', keys: ['pine', 'teak'] },
-  { text: 'key,count\nacme,9\numbrella,1\n', keys: ['acme', 'umbrella'], isTable: true },
+  { text: 'key,count\nacme,9\numbrella,1\n', keys: ['acme', 'umbrella'], isTable: true, isWeighted: true },
+  { text: 'ts,user_id\n2024-05-01T10:00:01Z,u1\n2024-05-01T10:00:02Z,u2\n', keys: ['u1', 'u2'], isTable: true },
   { text: scan.join('\n'), keys: scan, isScan: true },
 ];
 
@@ -85,12 +86,10 @@ function snapshot({ session: { report }, state: { scenario }, actions }) {
   return { report, settings: report.settings, scenario, keys, isExample: Boolean(scenario.example) };
 }
 
-/** Rule 1, with the exceptions of the guide's table. */
+/** Rule 1, with the exceptions of the guide's table. No input here has several key columns. */
 function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed, hasExampleKeys }) {
   const topics = ({ report }) => topicsOf(report).map(({ partitions, client }) => [partitions, client]);
-  const hasChosenTopic = [...OF_SECOND_TOPIC, 'topics'].some((field) => chosen.has(field));
-  const keepsOne = input.isTable && before.isExample && !hasChosenTopic && before.settings.panel !== 'alignment';
-  assert.deepEqual(topics(after), topics(before).slice(0, keepsOne ? 1 : undefined));
+  assert.deepEqual(topics(after), topics(before));
   if (after.settings.topics > 1) assert.equal(after.settings.join, before.settings.join);
   const others = ({ report, settings }) => [
     report.consumers.members,
@@ -101,13 +100,11 @@ function assertOnlyKeysChanged(before, after, input, { chosen, isPanelFixed, has
   assert.deepEqual(others(after), others(before));
   const isFirst = hasExampleKeys || before.keys.size === 0;
   const isNew = isFirst && !before.isExample && before.settings.topics === 1;
-  const opensLoad = input.isTable ? before.isExample || isNew : input.isWeighted && isNew;
   let { panel } = before.settings;
   if (!isPanelFixed && input.isScan) panel = 'redis';
-  if (!isPanelFixed && opensLoad && panel === 'mapping') panel = 'load';
+  if (!isPanelFixed && input.isWeighted && isNew && panel === 'mapping') panel = 'load';
   assert.equal(after.settings.panel, panel);
-  if (chosen.has('redis.a') && !input.isScan && !keepsOne)
-    assert.equal(after.settings.literalKeys, before.settings.literalKeys);
+  if (chosen.has('redis.a') && !input.isScan) assert.equal(after.settings.literalKeys, before.settings.literalKeys);
 }
 
 /** Rule 2. */

@@ -212,17 +212,18 @@ test('New has one topic, and a second one has 8 partitions beside an assumed 6',
   assert.deepEqual(added(edit('a', '6')), [6, 'keyed', true]);
 });
 
-test('a table keeps what the user set in an example, and a second topic only if it was used', async () => {
-  const two = (await new Page().do(edit('b', '18'), edit('a.client', 'librdkafka')).paste(TABLE)).report;
+test('several key columns keep what the user set in an example, and a second topic only if it was used', async () => {
+  const table = 'order_id,tenant\no1,acme\no2,globex\n';
+  const two = (await new Page().do(edit('b', '18'), edit('a.client', 'librdkafka')).paste(table)).report;
   assert.deepEqual([two.settings.topics, two.settings.b.partitions, two.keys.distinct], [2, 18, 2]);
   assert.match(two.settings.a.client, /^librdkafka/);
   assert.deepEqual(two.settings.assumed, ['a', 'b.client', 'members', 'masters']);
 
-  const one = (await new Page().do(edit('a', '12'), edit('a.salt', '4'), edit('members', '5')).paste(TABLE)).report;
+  const one = (await new Page().do(edit('a', '12'), edit('a.salt', '4'), edit('members', '5')).paste(table)).report;
   assert.deepEqual([one.settings.topics, one.settings.a.partitions, one.settings.a.salt], [1, 12, 4]);
   assert.deepEqual([one.consumers.members, one.settings.assumed], [5, ['a.client', 'masters']]);
 
-  const added = (await new Page().do({ type: 'append', text: 'topics=3&t3=6' }).paste(TABLE)).report;
+  const added = (await new Page().do({ type: 'append', text: 'topics=3&t3=6' }).paste(table)).report;
   assert.equal(added.settings.topics, 3);
 });
 

@@ -24,19 +24,20 @@ function open(actions, panel) {
 /** @param {Read} next @returns {import('../state/decide.js').Input} */
 function classified({ name, isRedis, extra, shape: { columns, header, proposal }, table }) {
   const counted = columns[0].name.startsWith('v1:') ? columns[0].name : '';
-  const [isWeighted, isGuessed] = [typeof proposal.weight === 'number', table.isKeyGuessed && !counted];
+  const isWeighted = typeof proposal.weight === 'number';
   const facts = {
     isFile: name !== '',
     fileName: name,
     isScan: isRedis,
     isAsTyped: isRedis,
     isLong: table.rowsRead > FEW,
-    isGuessed,
     format: table.keyFormat,
   };
   if (table.seen || counted) return { ...facts, kind: 'records', counted };
-  const isTable = columns.length > (isWeighted && !header ? 2 : 1) || extra?.length || table.candidates.length;
-  return { ...facts, kind: isTable ? 'table' : 'list', isWeighted };
+  const hasKeyChoice = table.candidates.length > 0 || Boolean(extra?.length);
+  const isTable = hasKeyChoice || columns.length > (isWeighted && !header ? 2 : 1);
+  const isGuessed = hasKeyChoice && table.isKeyGuessed;
+  return { ...facts, kind: isTable ? 'table' : 'list', isWeighted, hasKeyChoice, isGuessed };
 }
 
 /** @param {Actions} actions */
@@ -78,6 +79,7 @@ export function applyLines(actions, next, text) {
     kind: /** @type {const} */ ('list'),
     isWeighted,
     isAsTyped,
+    hasKeyChoice: false,
     isGuessed: false,
     isImported: lines.length > FEW,
     asked: next.asked,

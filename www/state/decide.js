@@ -23,7 +23,8 @@ import { linkOf } from './scenario.js';
  * @property {boolean} [isLong] whether a list has more lines than anyone would type
  * @property {boolean} [isScan] whether the keys are complete Redis keys
  * @property {boolean} [isAsTyped] whether it is a scan in which a key could be taken for an id
- * @property {boolean} [isGuessed] whether the key column is a guess
+ * @property {boolean} [hasKeyChoice] whether several of a table's columns could be the key
+ * @property {boolean} [isGuessed] whether the choice among them is a guess
  * @property {boolean} [isReread] whether it was read before, with other options
  * @property {boolean} [hadRejected] whether the keys lacked rejected rows before it was first read
  * @property {string | null} [column] the key column; `null` keeps those of the topics
@@ -111,21 +112,21 @@ function effectOf(situation, input) {
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['panel']} */
-function panelOf(situation, { kind, isScan, isGuessed, isWeighted, isReread }) {
+function panelOf(situation, { kind, isScan, hasKeyChoice, isGuessed, isWeighted, isReread }) {
   const [{ example }, { panel, topics }] = [situation.scenario, situation.report.settings];
   if (situation.isPanelFixed || isReread || panel === 'redis') return null;
   if (isScan || kind === 'recording') return 'redis';
   const isNew = !example && !hasKeys(situation) && topics === 1;
-  const isAboutLoad = kind === 'table' ? example || isNew : isWeighted && isNew;
+  const isAboutLoad = hasKeyChoice ? example || isNew : isWeighted && isNew;
   return isGuessed || (isAboutLoad && panel === 'mapping') ? 'load' : null;
 }
 
 /** @param {Situation} situation @param {Input} input @returns {Decision['topics']} */
-function topicsOf({ scenario, report }, { kind, isScan }) {
+function topicsOf({ scenario, report }, { kind, isScan, hasKeyChoice }) {
   if (!scenario.example) return 'all';
   if (kind === 'records') return 'none';
   const needsOthers = choosesOtherTopic(scenario) || report.settings.panel === 'alignment';
-  return kind === 'table' && !isScan && !needsOthers ? 'first' : 'all';
+  return hasKeyChoice && !isScan && !needsOthers ? 'first' : 'all';
 }
 
 /** @param {Situation} situation @param {Input} input @param {Decision['effect']} effect @returns {Decision['reading']} */
