@@ -6,14 +6,17 @@ import { test } from 'node:test';
 import { formOf } from '../../www/base/form.js';
 import { isPublic } from '../../www/share/address.js';
 import { captionedEmbed, controlChoices, withYourKey } from '../../www/share/embed-idea.js';
+import { fromLink } from '../../www/state/scenario.js';
 import { Session, choices } from '../engine.mjs';
 
 const limits = choices();
 const reportOf = (link) => new Session().evaluate(link, 1).report();
 
+const sourceOf = (report) => ({ report, state: { scenario: fromLink(report.link) } });
+
 function embedOf(link, control) {
   const report = reportOf(link);
-  return captionedEmbed(control ?? controlChoices(report)[0], report, limits);
+  return captionedEmbed(control ?? controlChoices(report)[0], sourceOf(report), limits);
 }
 
 for (const [link, controls] of [
@@ -85,7 +88,9 @@ test('only an address that readers can reach is public', () => {
 test('the element has every offered control, and the engine accepts the preselected values', () => {
   for (const { id, link } of limits.presets) {
     const report = reportOf(link);
-    const forms = controlChoices(report).map((control) => formOf(captionedEmbed(control, report, limits).attributes));
+    const forms = controlChoices(report).map((control) =>
+      formOf(captionedEmbed(control, sourceOf(report), limits).attributes),
+    );
     for (const { unknown } of forms) assert.deepEqual(unknown, [], id);
     for (const [field, values] of Object.entries(forms[0].options))
       for (const value of values) assert.deepEqual(reportOf(`${link}&${field}=${value}`).issues, [], id);

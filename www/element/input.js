@@ -1,10 +1,10 @@
 // The actions that take input. They give `decide` its facts, and the state the keys that the decision leaves.
 
-import { bytesOf } from '../base/fields.js';
+import { bytesOf, hasField } from '../base/fields.js';
 import { importedIn } from '../base/imported.js';
 import { hasColumns, isTable } from '../base/table.js';
 import { FEW } from '../keys/listing.js';
-import { linesOf } from '../keys/typed.js';
+import { hasTraffic, linesOf } from '../keys/typed.js';
 import { decide, isExample } from '../state/decide.js';
 import { typedKeys } from '../state/scenario.js';
 
@@ -95,6 +95,13 @@ export function inputActions(controller, send) {
     /** What input would do to the scenario on the screen. @param {Input} input */
     decide: (input) => decide(situation(), input),
     take,
+    /** Takes the text of the key editor. @param {string} text @param {Uint8Array} [table] the same keys, if the reader has encoded them */
+    typeKeys(text, table) {
+      const now = situation();
+      const facts = { isWeighted: hasField(now.report.link, ['shares']), hasTraffic: hasTraffic(linesOf(text)) };
+      const { measure } = decide(now, { ...facts, kind: 'list', asked: 'replace' });
+      send({ type: 'type', keys: table ?? text, measure }, 'rows');
+    },
     replacing,
     /** Shows a message in the notice. @param {string} id @param {Record<string, string>} values */
     notifyOf: (id, values) => void (controller.notice = session.words?.text(id, values) ?? ''),

@@ -1,6 +1,6 @@
 // Edits the rows that describe keys. The engine decides what each edit does to the link.
 
-import { hasField } from '../base/fields.js';
+import { hasField, valueOf } from '../base/fields.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -18,7 +18,8 @@ export function editRow(actions, edit, { further = [], continues = false } = {})
   const { fields, keys, issue } = actions.rowEdit(edit);
   if (issue) return issue;
   const text = [fields, ...further].filter(Boolean).join('&');
-  actions.send({ type: 'describe', text, keys, continues }, 'rows');
+  const { measure } = actions.decide({ kind: 'share', isWeighted: valueOf(fields, 'shares') !== '' });
+  actions.send({ type: 'describe', text, keys, measure, continues }, 'rows');
   return '';
 }
 

@@ -99,7 +99,7 @@ export class KeyEditor {
     if (hasColumns(this.#actions.report())) this.#imports.run?.((importer) => importer.retype(keys));
     else if (describing.length > 0 || this.#isDescribing)
       this.#actions.asOneStep(() => this.#describe(keys, describing));
-    else this.#actions.send({ type: 'type', keys }, 'rows');
+    else this.#actions.typeKeys(keys);
   }
 
   /** The new lines that are patterns or shares. @param {string[]} lines */
@@ -111,7 +111,7 @@ export class KeyEditor {
   /** @param {string} keys @param {string[]} describing replace those that the text had before */
   #describe(keys, describing) {
     this.#isDescribing = describing.length > 0;
-    this.#actions.send({ type: 'type', keys }, 'rows');
+    this.#actions.typeKeys(keys);
     this.#actions.send({ type: 'describe', text: this.#shown.description, keys: null }, 'rows');
     const issues = enterAll(this.#actions, describing);
     if (issues.length > 0) this.#actions.notify(issues.join(' '));
@@ -130,10 +130,7 @@ export class KeyEditor {
     endEdit(this.text);
     if (replaces) this.#imports.receive(pasted, { into: 'editor' });
     else if (value.length + pasted.length > MAX_TEXT)
-      this.#actions.send(
-        { type: 'type', keys: value.slice(0, selectionStart) + pasted + value.slice(selectionEnd) },
-        'rows',
-      );
+      this.#actions.typeKeys(value.slice(0, selectionStart) + pasted + value.slice(selectionEnd));
     else {
       this.text.setRangeText(pasted, selectionStart, selectionEnd, 'end');
       this.#typed();

@@ -2,7 +2,7 @@
 
 import { bytesOf } from '../base/fields.js';
 import { editRow } from './describe.js';
-import { isImport, isSensitive, linesOf, listedKeys, needsClassifying } from './typed.js';
+import { hasTraffic, isImport, isSensitive, linesOf, listedKeys, needsClassifying } from './typed.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('../state/decide.js').Input & {line: string, issue?: string}} Line */
@@ -24,7 +24,8 @@ export function classify(actions, line, isRead = false) {
       return { kind: actions.can().reader ? 'unread' : 'refused', line, key };
   }
   const fitsFormats = Boolean(found?.fitsFormats);
-  if (isKey) return { kind: 'key', line, key, known: found?.known, fitsFormats, bytes: bytesOf(`${line}\n`) };
+  const bytes = bytesOf(`${line}\n`);
+  if (isKey) return { kind: 'key', line, key, known: found?.known, fitsFormats, hasTraffic: hasTraffic([line]), bytes };
   const refusal = issue || (actions.hasExampleKeys() ? '' : actions.rowIssue(line));
   if (refusal) return { kind: 'refused', line, issue: refusal };
   return { kind: kind === 'key' ? 'share' : 'pattern', line, key, isWeighted: share !== null };

@@ -4,7 +4,7 @@ import { DESCRIPTION, REJECTED, bytesOf, hasField } from '../base/fields.js';
 import { addTopic, selectTopic, topicsOf } from '../panels/topic-order.js';
 import { classify, enterAll } from './enter.js';
 import { FEW } from './listing.js';
-import { linesOf } from './typed.js';
+import { hasTraffic, linesOf } from './typed.js';
 
 /** @typedef {import('../element/actions.js').Actions} Actions */
 /** @typedef {import('./import.js').Import} Import */
@@ -31,6 +31,7 @@ function classified({ name, isRedis, extra, shape: { columns, header, proposal }
     isScan: isRedis,
     isAsTyped: isRedis,
     isLong: table.rowsRead > FEW,
+    hasTraffic: table.rowsRead > table.distinct,
     format: table.keyFormat,
   };
   if (table.seen || counted) return { ...facts, kind: 'records', counted };
@@ -78,6 +79,7 @@ export function applyLines(actions, next, text) {
     ...facts,
     kind: /** @type {const} */ ('list'),
     isWeighted,
+    hasTraffic: hasTraffic(lines),
     isAsTyped,
     hasKeyChoice: false,
     isGuessed: false,
@@ -137,7 +139,7 @@ export function addOutput(actions, add) {
     const isTakenOver =
       !UNNAMED.includes(settings.a.name) && actions.current().report.settings.a.name !== settings.a.name;
     if (!isTakenOver || evidence.a || (keys.distinct === 0 && !hasField(link, fields))) return;
-    actions.send({ type: 'type', keys: '' }, 'rows');
+    actions.typeKeys('');
     for (const field of fields) actions.send({ type: 'unset', field }, field);
     actions.notifyOf('page.otherTopic', { topic: settings.a.name });
   });

@@ -255,7 +255,7 @@ export class Importer {
     return this.#run(next, async (signal) => {
       const table = await readEdited(this.#reader, next, signal);
       if (table) next.table = { ...table, warnings: [] };
-      this.#actions.send({ type: 'type', keys: table?.bytes ?? text }, 'rows');
+      this.#actions.typeKeys(text, table?.bytes);
       if (!next.table?.notes.length) this.#import = null;
     });
   }

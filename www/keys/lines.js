@@ -4,7 +4,7 @@ import { bytesOf } from '../base/fields.js';
 import { el, patch } from '../ui/dom.js';
 import { enterAll, isLeftOut } from './enter.js';
 import { FEW } from './listing.js';
-import { linesOf, listedKeys } from './typed.js';
+import { hasTraffic, linesOf, listedKeys } from './typed.js';
 
 /** A few keys act as typed. Returns the number of lines that were left out. @param {import('../element/actions.js').Actions} actions @param {string} text */
 function pasteLines(actions, text) {
@@ -16,7 +16,8 @@ function pasteLines(actions, text) {
   actions.current();
   const replaces = actions.decide({ kind: 'list' }).effect === 'replace';
   if (keys.length <= (replaces ? 0 : FEW)) return skipped + enterAll(actions, keys).length;
-  actions.take({ kind: 'list', bytes: bytesOf(keys.join('\n')), isImported: keys.length > FEW });
+  const bytes = bytesOf(keys.join('\n'));
+  actions.take({ kind: 'list', bytes, isImported: keys.length > FEW, hasTraffic: hasTraffic(keys) });
   return skipped;
 }
 

@@ -47,5 +47,11 @@ export function listedKeys(line) {
   return isList ? keys : [];
 }
 
+/** A weight other than 1 at the end of a line. */
+const WEIGHT = /[,\t] *(?!1 *$)[\d.]+(e\d+)? *$/i;
+
+/** Whether any line has a weight of its own, or repeats. @param {string[]} lines */
+export const hasTraffic = (lines) => lines.some((line) => WEIGHT.test(line)) || new Set(lines).size < lines.length;
+
 /** The lines of a text that are not blank. @param {string} text */
 export const linesOf = (text) => text.split(/[\r\n]+/).filter((line) => line.trim() !== '');

@@ -115,7 +115,7 @@ export class OneControl {
     const control = this.#radios.find(({ checked }) => checked)?.value ?? 'none';
     const values = this.#values(control);
     if (typeof values === 'string') return values;
-    const embedWith = (/** @type {string[]} */ listed) => captionedEmbed(control, report, this.#choices, listed);
+    const embedWith = (/** @type {string[]} */ listed) => captionedEmbed(control, this.#now, this.#choices, listed);
     if (control.includes(' ')) {
       const { attributes, fields } = embedWith([]);
       return { attributes: { ...attributes, controls: withOptions(control.split(' '), this.#pasted) }, fields };

@@ -99,7 +99,7 @@ function imageEmbed(stage, now, choices) {
   const basis = ofChartedTopic(stage, now, null);
   const keepsResult = (/** @type {string} */ field) => enablingFields(field, basis.report).length === 0;
   const control = offeredControls(stage, basis.report).find(keepsResult) ?? 'none';
-  return { ...captionedEmbed(control, basis.report, choices), basis };
+  return { ...captionedEmbed(control, basis, choices), basis };
 }
 
 /**

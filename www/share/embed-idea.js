@@ -3,8 +3,10 @@
 import { MAIN_PANELS } from '../base/capabilities.js';
 import { linkField, valueOf } from '../base/fields.js';
 import { effectiveFields, offeredFields } from '../base/form.js';
+import { choosesMeasure } from '../state/measure.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
+/** @typedef {Pick<import('./share.js').Shown, 'report' | 'state'>} Source */
 /** The element's attributes, which are also an iframe's parameters. @typedef {{compact?: '', caption?: '', legend?: '', heading?: string, controls?: string}} Attributes */
 /**
  * @typedef {object} Embed All link fields in it are encoded.
@@ -121,11 +123,11 @@ export function listedValues(field, { settings, verdict }, maxPartitions) {
   return fixed ? distinct([settings.assignor, fixed]) : [];
 }
 
-/** @param {Report} report */
-function linkFields(report) {
-  const { link, settings, load } = report;
+/** @param {Source} source */
+function linkFields({ report, state }) {
+  const { settings, load } = report;
   // The result line counts keys, so the chart does too.
-  if (settings.panel === 'mapping' && settings.topics > 1 && !valueOf(link, 'by') && !report.keys.counted)
+  if (settings.panel === 'mapping' && settings.topics > 1 && !choosesMeasure(state.scenario) && !report.keys.counted)
     return ['by=keys'];
   // Load's result is about the hotter topic, so a second one would hide the reader's improvement. Only A can stand alone.
   const isOfFirst = settings.panel === 'load' && load.of === 'a' && !report.observed?.shown;
@@ -150,13 +152,18 @@ export function needsEngine({ caption, controls }, { settings, redis }) {
 
 /**
  * The captioned figure with one of the `controlChoices`.
- * @param {string} control @param {Report} report @param {{maxPartitions: number}} limits @param {string[]} [values] @returns {Embed}
+ * @param {string} control @param {Source} source @param {{maxPartitions: number}} limits @param {string[]} [values] @returns {Embed}
  */
-export function captionedEmbed(control, report, limits, values = listedValues(control, report, limits.maxPartitions)) {
+export function captionedEmbed(
+  control,
+  source,
+  limits,
+  values = listedValues(control, source.report, limits.maxPartitions),
+) {
   const controls = values.length > 1 ? `${control}=${values.join('|')}` : control;
   return {
     attributes: { compact: '', caption: '', legend: '', ...(control !== 'none' && { controls }) },
-    fields: [...linkFields(report), ...enablingFields(control, report)],
+    fields: [...linkFields(source), ...enablingFields(control, source.report)],
   };
 }
 

@@ -3,6 +3,7 @@
 import { DESCRIPTION, KEY_FAULTS, linkField, listOf, topicOf, topicsIn, valueOf } from '../base/fields.js';
 import { READING } from '../base/prefixes.js';
 import { withNewData, withoutImportedKeys } from './imported.js';
+import { withMeasure } from './measure.js';
 import { owned } from './own.js';
 import { TYPED, withTyped, withTypedBraces, withoutStripping } from './reading.js';
 import * as scenarios from './scenario.js';
@@ -51,7 +52,7 @@ function replaced(scenario, { kind, column = '', format = '', counted }) {
  * `keys` are those that stay, followed by the input's; `null` if the list is the same. `few` are the lines of either part, if it is short.
  */
 export function withInput(scenario, { input, decision, keys, few = [] }) {
-  const { effect, panel, reading, pins } = decision;
+  const { effect, panel, reading, measure, pins } = decision;
   const { kind, line = '', key, bytes, isFile, isReread, hadRejected } = input;
   if (effect === 'pin') return { ...scenario, typed: [line, ...scenario.typed] };
   let next = effect === 'join' ? scenario : owned(scenario, decision);
@@ -73,6 +74,7 @@ export function withInput(scenario, { input, decision, keys, few = [] }) {
   if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));
   if (reading) next = withFields(next, [[READING, reading]]);
   if (valueOf(linkOf(next), READING) === 'auto') next = withTyped(next, few);
+  next = withMeasure(next, measure);
   if (kind === 'recording') {
     const fields = 'redis.tags=on&redis.part=&redis.families=';
     next = { ...withLinkText(next, fields), data: { ...next.data, recording: bytes } };

@@ -3,12 +3,14 @@
 import { KEY_FAULTS, fieldNames, hasField, valueOf } from '../base/fields.js';
 import { withInput, withoutSalts } from './apply.js';
 import { withNewData } from './imported.js';
+import { withMeasure } from './measure.js';
 import { blank, owned } from './own.js';
 import { withTypedBraces } from './reading.js';
 import * as scenarios from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('./scenario.js').Field} Field */
+/** @typedef {import('./measure.js').Measure} Measure */
 /**
  * @typedef {{type: 'edit', field: string, text: string, place?: string, untagged?: string}
  *   | {type: 'unset', field: string}
@@ -19,8 +21,8 @@ import * as scenarios from './scenario.js';
  *   | {type: 'new', fields?: Field[]}
  *   | ({type: 'input'} & Parameters<typeof withInput>[1])
  *   | {type: 'amend', keys: Uint8Array}
- *   | {type: 'describe', text: string, keys: Uint8Array | null}
- *   | {type: 'type', keys: Uint8Array | string}
+ *   | {type: 'describe', text: string, keys: Uint8Array | null, measure?: Measure}
+ *   | {type: 'type', keys: Uint8Array | string, measure?: Measure}
  *   | {type: 'paste-output', text: string, clientIds?: string, isTyped?: boolean, isCommand?: boolean}
  *   | {type: 'records', topic: string, records: Uint8Array | null, name: string}} Change
  * `text` is encoded link fields, and `place` those that hold a replay at its current step and key.
@@ -89,10 +91,11 @@ export function changed(scenario, change) {
     case 'amend':
       return marked(scenarios.withKeys(scenario, change.keys), ['rows']);
     case 'describe':
-      return describe(scenario, change);
+      return withMeasure(describe(scenario, change), change.measure);
     case 'type': {
       const next = scenarios.without(scenarios.withoutRecords(withNewData(scenario)), KEY_FAULTS);
-      return marked(withTypedBraces(scenarios.withKeys(next, change.keys), change.keys), ['rows']);
+      const typed = withTypedBraces(scenarios.withKeys(next, change.keys), change.keys);
+      return marked(withMeasure(typed, change.measure), ['rows']);
     }
     case 'paste-output': {
       const own = withNewData(

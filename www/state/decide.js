@@ -2,6 +2,7 @@
 
 import { hasField } from '../base/fields.js';
 import { hasColumns } from '../base/table.js';
+import { choosesMeasure } from './measure.js';
 import { choosesOtherTopic } from './own.js';
 import { appliesOtherPrefixes, keepsReading } from './reading.js';
 import { linkOf } from './scenario.js';
@@ -16,7 +17,8 @@ import { linkOf } from './scenario.js';
  * @property {Uint8Array} [bytes] typed lines, an encoded table or a recording
  * @property {'add' | 'replace'} [asked] what the user asked for, as with *Add* or by pasting over the editor's text
  * @property {boolean} [fitsFormats] whether the topics' key formats accept its keys
- * @property {boolean} [isWeighted]
+ * @property {boolean} [isWeighted] whether it has a column of weights, or shares
+ * @property {boolean} [hasTraffic] whether a key has a weight of its own, or repeats
  * @property {boolean} [isFile]
  * @property {string} [fileName]
  * @property {boolean} [isImported] whether it is anything but typed lines or a short, plain list
@@ -47,6 +49,7 @@ import { linkOf } from './scenario.js';
  * @property {'all' | 'formats' | 'none'} settings those about an example's keys that stay
  * @property {'load' | 'redis' | null} panel the one that opens
  * @property {'auto' | 'literal' | null} reading the value that `redis.keys` gets
+ * @property {import('./measure.js').Measure} measure
  * @property {boolean} pins whether the key is pinned
  */
 
@@ -142,6 +145,13 @@ function readingOf(situation, { kind, line = '', isAsTyped, isFile, isLong, isSc
   return keepsReading(scenario, effect === 'replace') ? null : 'auto';
 }
 
+/** @param {Situation} situation @param {Input} input @param {Decision['effect']} effect @returns {Decision['measure']} */
+function measureOf({ scenario }, { isWeighted, hasTraffic }, effect) {
+  if (choosesMeasure(scenario)) return null;
+  if (isWeighted || hasTraffic) return 'traffic';
+  return effect === 'replace' ? 'default' : null;
+}
+
 /** @param {Situation} situation @param {Input} input @returns {Decision} */
 export function decide(situation, input) {
   const [effect, { kind, key, fitsFormats }] = [effectOf(situation, input), input];
@@ -149,6 +159,7 @@ export function decide(situation, input) {
     ? kind === 'key' || kind === 'share'
     : kind === 'key' && /^\s|\s$/.test(key ?? '');
   const settings = effect === 'add' && !situation.listsCommand ? 'all' : fitsFormats ? 'formats' : 'none';
-  const reading = readingOf(situation, input, effect);
-  return { effect, topics: topicsOf(situation, input), settings, panel: panelOf(situation, input), reading, pins };
+  const [topics, panel] = [topicsOf(situation, input), panelOf(situation, input)];
+  const [reading, measure] = [readingOf(situation, input, effect), measureOf(situation, input, effect)];
+  return { effect, topics, settings, panel, reading, measure, pins };
 }

@@ -64,6 +64,7 @@ import { settledPairing } from './pairing.js';
  * @property {'link' | 'typed' | 'file'} source where the keys came from; a paste counts as typed, and an edited file as a link
  * @property {string} [fileName] the file that the keys were read from, until they are edited
  * @property {string} statedFormat the key format that binary keys set, and that goes with them
+ * @property {boolean} hasImpliedMeasure whether weighted keys have set `by`
  * @property {string[]} edited the fields that the user has set
  * @property {Uint8Array | null} aside the keys that a generated workload replaced
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
@@ -94,6 +95,7 @@ export const fromLink = (link, beside = null) => ({
   source: 'link',
   ...(beside?.fileName && { fileName: beside.fileName }),
   statedFormat: '',
+  hasImpliedMeasure: false,
   edited: [],
   aside: null,
   example: undefined,
