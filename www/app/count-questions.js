@@ -5,6 +5,7 @@ import { BLANK } from '../state/own.js';
 import { stepByArrows } from '../ui/controls.js';
 import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 import { button } from '../ui/menu.js';
+import { countIn } from '../ui/numbers.js';
 import { plain } from '../ui/said.js';
 
 /** @typedef {import('../state/scenario.js').Field} Field */
@@ -81,7 +82,7 @@ export class CountQuestion {
   }
 
   get #valid() {
-    return this.#counts.filter(({ input: { value }, most }) => /^ *[1-9]\d* *$/.test(value) && Number(value) <= most);
+    return this.#counts.filter(({ input, most }) => countIn(input.value) <= most);
   }
 
   get #wrong() {
@@ -90,7 +91,9 @@ export class CountQuestion {
 
   /** @returns {Field[]} */
   get #fields() {
-    const { topics, ...counts } = Object.fromEntries(this.#valid.map(({ name, input }) => [name, input.value.trim()]));
+    const { topics, ...counts } = Object.fromEntries(
+      this.#valid.map(({ name, input }) => [name, String(countIn(input.value))]),
+    );
     const others = Number(topics) > 1 && counts.a ? equalTopics(Number(topics), counts.a) : [];
     return [...this.#start, ...others, ...Object.entries(counts)];
   }

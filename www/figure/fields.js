@@ -6,7 +6,7 @@ import { effectiveFields } from '../base/form.js';
 import { settingOf } from '../base/settings.js';
 import { ClientSelect } from '../panels/client-select.js';
 import { KeyParts } from '../panels/key-parts.js';
-import { Choice, NumberField, Select, TextField } from '../ui/controls.js';
+import { Choice, NumberField, Select, TextField, readDecimal, readWhole } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 import { Segments } from './segments.js';
 
@@ -14,6 +14,15 @@ import { Segments } from './segments.js';
 /** @typedef {import('../element/controller.js').Context} Context */
 /** @typedef {import('../ui/controls.js').Edit} Edit */
 /** `update` returns the control's caption. @typedef {{element: HTMLElement, update: (now: Now) => string}} Control */
+
+/** @param {string} field @param {string[]} usual @param {Edit} edit @param {AbortSignal} signal */
+function plainControl(field, usual, edit, signal) {
+  const { kind } = CONTROLS[field];
+  if (kind === 'menu') return new Select(field, edit, signal);
+  if (usual.length > 0) return new Choice(field, usual, edit, signal);
+  const readNumber = ['rate', 'capacity'].includes(field) ? readDecimal : readWhole;
+  return new TextField(field, edit, signal, kind === 'number' ? readNumber : undefined);
+}
 
 /**
  * A field's usual control.
@@ -41,9 +50,7 @@ function controlOf(field, context, edit, usual) {
     const select = new ClientSelect(field === 'a.client' ? 'a' : 'b', context);
     return { element: select.element, update: (now) => (select.show(now), select.element.ariaLabel ?? '') };
   }
-  const Kind = CONTROLS[field].kind === 'menu' ? Select : TextField;
-  const control =
-    usual.length > 0 && Kind !== Select ? new Choice(field, usual, edit, signal) : new Kind(field, edit, signal);
+  const control = plainControl(field, usual, edit, signal);
   const update = (/** @type {Now} */ now) => {
     const { caption: label, value, ids = [], name = String } = settingOf(field, now, choices);
     if (control instanceof Select) {

@@ -2,10 +2,10 @@
 
 import { el, isComposing, setAttribute, setText } from '../ui/dom.js';
 import { endEdit, isEditing } from '../ui/editing.js';
+import { countIn, percentIn } from '../ui/numbers.js';
 import { alike } from './alike.js';
 import { ShareDrag, editRow } from './describe.js';
 import { DescribedRow } from './described-row.js';
-import { countIn, percentIn } from './numbers.js';
 
 /** @typedef {import('./described-row.js').Described} Described */
 /** @typedef {import('./described-row.js').Layout} Layout */

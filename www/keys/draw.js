@@ -1,6 +1,6 @@
 // Events that are drawn in place of keys that are typed: of which kind, how many, from which seed.
 
-import { Select, SmallNumber } from '../ui/controls.js';
+import { Select, SmallNumber, readDecimal, readWhole } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 
 /** @typedef {import('../base/engine.js').Report} Report */
@@ -22,7 +22,7 @@ export class DrawBox {
     this.summary = el('summary');
     this.kind = new Select('workload', edit, signal);
     this.numbers = NUMBERS.map((id) => {
-      const field = new SmallNumber(id, edit, signal);
+      const field = new SmallNumber(id, edit, signal, 0, id === 'zipf' ? readDecimal : readWhole);
       const label = el('span');
       return { id, field, label, element: el('label', { class: 'row' }, label, field.element) };
     });

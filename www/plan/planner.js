@@ -3,7 +3,7 @@
 import { asAssumed } from '../base/origin.js';
 import { Count } from '../panels/count.js';
 import { KeyedBy } from '../panels/keyed-by.js';
-import { Choice, NumberField, Select, TextField, freshId } from '../ui/controls.js';
+import { Choice, NumberField, Select, TextField, freshId, readDecimal } from '../ui/controls.js';
 import { el, patch, setAttribute, setText } from '../ui/dom.js';
 import { blocks, nodes } from '../ui/said.js';
 import { LagPlayback } from './lag-playback.js';
@@ -67,8 +67,8 @@ export class Planner {
     this.count = new NumberField('change', edit, signal);
     this.consumers = new Count('members', resize, signal);
     this.assignor = new Select('assignor', edit, signal);
-    this.rate = new TextField('rate', edit, signal);
-    this.capacity = new TextField('capacity', edit, signal);
+    this.rate = new TextField('rate', edit, signal, readDecimal);
+    this.capacity = new TextField('capacity', edit, signal, readDecimal);
     this.keyed = { a: new KeyedBy('a', edit, signal), b: new KeyedBy('b', edit, signal) };
     this.play = el('button', { type: 'button', class: 'plain', 'data-act': 'play-lag' });
     this.rows = {

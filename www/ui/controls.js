@@ -3,9 +3,16 @@
 import { copy } from './copy.js';
 import { el, exactField, setAttribute, setText } from './dom.js';
 import { endEdit, isEditing, showValue, typeInto } from './editing.js';
+import { ungrouped, ungroupedDecimal } from './numbers.js';
 import { enterAt, oneStop } from './one-stop.js';
 
 /** @typedef {(field: string, text: string) => void} Edit */
+/** A field's text as a link has it. @typedef {(input: HTMLInputElement) => string} Read */
+
+/** @type {Read} */
+export const readWhole = ({ value }) => ungrouped(value);
+/** @type {Read} */
+export const readDecimal = (input) => ungroupedDecimal(input.value, input.matches(':lang(en)'));
 
 /**
  * Copies a text and says for a moment beside the button that it did, or that it may not; whether it did.
@@ -22,14 +29,14 @@ export async function copyInto(button, words, text) {
 
 /**
  * Lets the up and down arrows step the number in a text field. An empty field starts from its placeholder.
- * @param {HTMLInputElement} input @param {number} least @param {AbortSignal} signal
+ * @param {HTMLInputElement} input @param {number} least @param {AbortSignal} signal @param {Read} [read]
  */
-export function stepByArrows(input, least, signal) {
+export function stepByArrows(input, least, signal, read = readWhole) {
   input.addEventListener('keydown', (event) => {
     const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (!step) return;
     event.preventDefault();
-    typeInto(input, String(Math.max((Number(input.value || input.placeholder) || 0) + step, least)));
+    typeInto(input, String(Math.max((Number(read(input) || input.placeholder) || 0) + step, least)));
   }, { signal });
 }
 
@@ -100,7 +107,7 @@ export class NumberField {
     });
     this.stepper = el('span', { class: 'stepper' }, this.minus, this.input, this.plus);
 
-    this.input.addEventListener('input', () => edit(field, this.input.value), { signal });
+    this.input.addEventListener('input', () => edit(field, readWhole(this.input)), { signal });
     selectOnFocus(this.input);
     this.input.addEventListener('keydown', (event) => {
       if (this.input.readOnly) return;
@@ -116,12 +123,13 @@ export class NumberField {
   /** Makes an assumed value given. Text in the field holds, even if the report is behind or has rejected it. */
   #confirm() {
     if (this.input.value === '') this.#by(0);
-    else this.#edit(this.#field, this.input.value);
+    else this.#edit(this.#field, readWhole(this.input));
   }
 
   /** Steps from the number in the field, since the report may be behind it. @param {number} change */
   #by(change) {
-    const from = /^ *\d+ *$/.test(this.input.value) ? Number(this.input.value) : this.#value;
+    const text = readWhole(this.input);
+    const from = /^ *\d+ *$/.test(text) ? Number(text) : this.#value;
     const next = Math.min(Math.max(from + change, this.#least), this.#most);
     this.#edit(this.#field, String(next));
     endEdit(this.input, String(next));
@@ -181,11 +189,12 @@ export class TextField {
    * @param {string} field
    * @param {Edit} edit
    * @param {AbortSignal} signal
+   * @param {Read} [read]
    */
-  constructor(field, edit, signal) {
+  constructor(field, edit, signal, read = ({ value }) => value) {
     this.issue = new IssueText();
     this.input = exactField('input', { 'data-field': field, 'aria-describedby': this.issue.element.id });
-    this.input.addEventListener('input', () => edit(field, this.input.value), { signal });
+    this.input.addEventListener('input', () => edit(field, read(this.input)), { signal });
   }
 
   /** @param {{value: string, draft: string | undefined, issue: string, label: string}} now */
@@ -338,18 +347,19 @@ export class SmallNumber {
    * @param {Edit} edit
    * @param {AbortSignal} signal
    * @param {number} [least]
+   * @param {Read} [read]
    */
-  constructor(field, edit, signal, least = 0) {
-    this.text = new TextField(field, edit, signal);
+  constructor(field, edit, signal, least = 0, read = readWhole) {
+    this.text = new TextField(field, edit, signal, read);
     this.text.input.classList.add('small');
     setAttribute(this.text.input, 'inputmode', 'numeric');
     setAttribute(this.text.input, 'enterkeyhint', 'done');
     this.element = this.text.input;
     this.issue = this.text.issue;
     selectOnFocus(this.element);
-    stepByArrows(this.element, least, signal);
+    stepByArrows(this.element, least, signal, read);
     // Enter confirms an assumed value.
-    this.element.addEventListener('keydown', ({ key }) => key === 'Enter' && edit(field, this.element.value), { signal });
+    this.element.addEventListener('keydown', ({ key }) => key === 'Enter' && edit(field, read(this.element)), { signal });
   }
 
   /** @param {{value: number, draft: string | undefined, issue: string, label: string}} now */
