@@ -1,6 +1,6 @@
-// What a phone shows without scrolling: the headline, the whole chart, the why strip and one line of the fix.
+// What a phone shows without scrolling: the headline, the whole chart and one line of the fix.
 
-import { axe, expect, field, menu, open, panel, settled, sideways, test } from './support.mjs';
+import { axe, expect, field, menu, open, panel, paste, settled, sideways, test } from './support.mjs';
 
 const [WIDTH, HEIGHT] = [390, 664];
 const PANELS = ['mapping', 'alignment', 'load', 'redis'];
@@ -8,6 +8,7 @@ const NEW = 'origin=own&topics=1&rows=&assumed=a,a.client,members,masters';
 
 const lines = (length, line) => Array.from({ length }, (_, index) => line(index + 1)).join('\n');
 const TENANTS = `key,count\n${lines(5000, (n) => `tenant-${String(n).padStart(4, '0')},${Math.ceil(100_000 / n ** 0.8)}`)}`;
+const MERCHANTS = lines(25, (n) => `merchant-${n}-north-harbour-eu-west-1-prod,${Math.ceil(9000 / n ** 1.2)}`);
 const SCAN = lines(
   1600,
   (n) => `org:${100 + (n % 7)}:user:${5000 + (n >> 2)}:${['cart', 'profile', 'likes', 'seen'][n % 4]}`,
@@ -42,16 +43,15 @@ async function fits(page, name) {
       says: '.says',
       stepper: '.stepper',
       chart: '.main-chart canvas',
-      why: '.why',
       fix: '.fix',
       text: '.fix p',
     };
     return Object.fromEntries(Object.entries(selectors).map(([part, selector]) => [part, box(selector)]));
   });
-  const { says, stepper, chart, why, fix, text } = boxes;
+  const { says, stepper, chart, fix, text } = boxes;
   expect.soft(says.bottom, `${name}: headline`).toBeLessThanOrEqual(stepper.top);
-  expect.soft(chart.height, `${name}: chart height`).toBeGreaterThanOrEqual(230);
-  expect.soft(why.bottom, `${name}: why strip`).toBeLessThanOrEqual(fix?.top ?? HEIGHT);
+  expect.soft(chart.height, `${name}: chart height`).toBeGreaterThanOrEqual(300);
+  expect.soft(chart.bottom, `${name}: whole chart`).toBeLessThanOrEqual(fix?.top ?? HEIGHT);
   if (fix) {
     expect.soft(fix.bottom, `${name}: fix`).toBeLessThanOrEqual(HEIGHT);
     expect.soft(text.height, `${name}: at most two lines`).toBeLessThanOrEqual(36);
@@ -84,17 +84,15 @@ async function fitsWhileConfirming(page, counts) {
 test('a file is one link, its assumptions are said once, and Share warns of the link', async ({ page }) => {
   await open(page, '', false);
   await give(page, 'tenants.csv', TENANTS);
-  await fits(page, 'load');
-  await panel(page, 'mapping');
-  await fits(page, 'mapping');
+  await allFit(page, ['load', 'mapping']);
   await expect(page.locator('.source')).toContainText('5,000 keys');
-  await expect(page.locator('.under-chart')).toContainText('Assumed: 6 partitions, the Java client');
+  await expect(page.locator('.under-chart')).toContainText('Assumed: 6 vs 8 partitions, the Java client');
   // Screen readers, which do not get the dashes, also hear it in the client's button.
-  const client = page.getByRole('button', { name: /Java ?, assumed/ });
+  const client = page.getByRole('button', { name: /Java ?, assumed/ }).first();
   const [all, unseen] = [await page.locator('.stage').innerText(), await client.locator('i').innerText()];
-  expect(all.replace(unseen, '').match(/assum/gi)).toHaveLength(1);
+  expect(all.replaceAll(unseen, '').match(/assum/gi)).toHaveLength(1);
   await expect(field(page, 'a')).toHaveAccessibleDescription(/^Assumed/);
-  await expect(page.locator('.topic-bar .stepper')).toHaveAttribute('data-unit', 'partitions');
+  await expect(page.locator('.topic-bar .stepper').first()).toHaveAttribute('data-unit', 'partitions');
   await axe(page);
 
   await expect(page.locator('.stage')).not.toContainText('The link does not include');
@@ -110,7 +108,35 @@ test('a file is one link, its assumptions are said once, and Share warns of the 
   await expect(link).toBeFocused();
 });
 
+test('the why strip is on the first screen only if it fits below a chart of 300 px', async ({ page }) => {
+  await open(page, '', false);
+  const [why, fix] = [page.getByRole('group', { name: 'Why' }), page.locator('.fix')];
+  const gap = async () => (await fix.boundingBox()).y - (await why.boundingBox()).y;
+  for (const height of [HEIGHT, 690]) {
+    await page.setViewportSize({ width: WIDTH, height });
+    await expect.poll(gap).toBeLessThanOrEqual(0);
+  }
+  await page.setViewportSize({ width: WIDTH, height: 700 });
+  await expect.poll(gap).toBeGreaterThanOrEqual((await why.boundingBox()).height);
+});
+
 for (const lang of ['en', 'id']) {
+  test(`25 long weighted keys fit in ${lang}, with both clients and whole touch targets`, async ({ page }) => {
+    await open(page, `v1:lang=${lang}`, false);
+    await paste(page, lang === 'en' ? MERCHANTS : `key,count\n${MERCHANTS}`);
+    await expect(page.locator('.topic-producer')).toHaveText([/^Java/, /^Java/]);
+    for (const [selector, least] of Object.entries({ '.step': 44, '.topic-producer': 24 }))
+      for (const target of await page.locator(`.topic-bar ${selector}`).all()) {
+        await expect(target).toBeInViewport({ ratio: 1 });
+        const { width, height } = await target.boundingBox();
+        // A stepper's border is a part of its target.
+        expect(Math.min(width, height + 2), selector).toBeGreaterThanOrEqual(least);
+      }
+    expect(new Set(await allFit(page)).size).toBe(1);
+    await page.getByRole('switch').click();
+    await fits(page, 'redis with tags');
+  });
+
   test(`the example fits in ${lang}`, { tag: '@full' }, async ({ page }) => {
     await open(page, `v1:lang=${lang}`, false);
     expect(new Set(await allFit(page)).size).toBe(1);

@@ -133,7 +133,7 @@ export class App {
         frame: this.element,
         charts: this.#charts,
         controls: this.#controls,
-        secondary: [this.#listSwitch.element, this.#companions.element],
+        secondary: [this.#imports.source, this.#listSwitch.element, this.#companions.element],
       },
       signal,
     );
