@@ -22,11 +22,8 @@ async function openFile(page, name, text) {
 
 async function openTenants(page) {
   await openFile(page, 'tenants.csv', TENANTS);
-  await page.getByRole('button', { name: 'Add a topic' }).click();
-  await page.keyboard.press('Escape');
   await field(page, 'a').fill('48');
   await field(page, 'b').fill('64');
-  await page.getByRole('tab', { name: 'Mapping' }).click();
   await settled(page);
 }
 
@@ -150,13 +147,13 @@ test('a search lists what it found first, and names the partition of the text as
   ];
   const tops = await Promise.all([found, caption, draft].map(async (one) => (await one.boundingBox()).y));
   expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-  const partition = await options(page).first().locator('b').textContent();
+  const partitions = await options(page).first().locator('b').allTextContents();
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.locator('.place-of')).toHaveText(tenant(40));
-  await expect(page.locator('.draft-places b')).toHaveText(partition);
+  await expect(page.locator('.draft-places b')).toHaveText(partitions);
   await input(page).pressSequentially('x');
   await expect(page.getByText('Not found. As a new key:')).toBeVisible();
-  await expect(page.locator('.draft-places b')).toHaveText(await draft.locator('b').textContent());
+  await expect(page.locator('.draft-places b')).toHaveText(await draft.locator('b').allTextContents());
 });
 
 test('a row that is reused shows only the sign of its new key', async ({ page }) => {

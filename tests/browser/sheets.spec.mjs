@@ -36,7 +36,7 @@ const warning = (page) => page.getByText(/^Only the sheet/).filter({ visible: tr
 for (const width of [390, 1280])
   test(`another sheet with data gets a warning, and can be selected at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
-    await openWorkbook(page, SHEETS);
+    await openWorkbook(page, SHEETS, 'v1:panel=load');
     await expect(warning(page)).toHaveText(WARNING);
     await button(page, 'Select a sheet').click();
     const sheet = select(page, 'Sheet');
@@ -99,7 +99,7 @@ test('a first sheet that is not recognised offers the others', async ({ page }) 
     'Please ask the platform team before you change it, since the capacity plan depends on it.',
     'The numbers come from the billing system, and they are updated on every Monday morning.',
   ];
-  await openWorkbook(page, workbook({ EU: prose }));
+  await openWorkbook(page, workbook({ EU: prose }), 'v1:panel=load');
   await expect(page.getByRole('heading', { name: 'This text was not read as keys.' })).toBeVisible();
   await expect(warning(page)).toHaveText(WARNING);
   await button(page, 'Read US').click();

@@ -83,7 +83,7 @@ test("the link holds what was set, and gives it back", { tag: "@full" }, async (
   await (await menu(page, "cluster")).getByRole("button", { name: "pair patterns" }).click();
   await page.keyboard.press("Escape");
   await page.getByRole("switch", { name: "Hash tags" }).click();
-  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&redis.keys=patterns&panel=redis");
+  await expect.poll(() => new URL(page.url()).hash).toBe("#v1:a.name=prices&rows=a;b%2Cc,2;!null,3&tags=on&redis.keys=patterns&panel=redis&by=traffic");
   await page.reload();
   await disclose(page, "table");
   expect(await column(page, "redis", "key")).toEqual(["b,c", "a"]);

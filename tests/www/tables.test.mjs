@@ -31,6 +31,11 @@ test('after New, such a table opens Load only if it has weights', async () => {
   assert.deepEqual(layoutOf(await new Page().do({ type: 'new' }).paste(EVENTS)), [1, 'mapping']);
 });
 
+test('a key that is guessed among more columns is shown in Load, and the topics stay', async () => {
+  const rows = Array.from({ length: 90 }, (_, n) => `2026-03-04,${n % 3 ? 410 : 500 + n},${n}.5`);
+  assert.deepEqual(layoutOf(await new Page().paste(`at,room,co2\n${rows.join('\n')}`)), [2, 'load']);
+});
+
 test('several key columns open Load, with one topic unless a value of another is chosen', async () => {
   for (const source of sourcesOf(TWO_IDS)) {
     assert.deepEqual(layoutOf(await new Page().paste(source)), [1, 'load']);

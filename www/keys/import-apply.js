@@ -37,7 +37,8 @@ function classified({ name, isRedis, extra, shape: { columns, header, proposal }
   if (table.seen || counted) return { ...facts, kind: 'records', counted };
   const hasKeyChoice = table.candidates.length > 0 || Boolean(extra?.length);
   const isTable = hasKeyChoice || columns.length > (isWeighted && !header ? 2 : 1);
-  const isGuessed = hasKeyChoice && table.isKeyGuessed;
+  // Of two columns, the only possible key is no guess.
+  const isGuessed = table.isKeyGuessed && (hasKeyChoice || columns.length > 2);
   return { ...facts, kind: isTable ? 'table' : 'list', isWeighted, hasKeyChoice, isGuessed };
 }
 

@@ -26,7 +26,7 @@ import { linkOf } from './scenario.js';
  * @property {boolean} [isScan] whether the keys are complete Redis keys
  * @property {boolean} [isAsTyped] whether it is a scan in which a key could be taken for an id
  * @property {boolean} [hasKeyChoice] whether several of a table's columns could be the key
- * @property {boolean} [isGuessed] whether the choice among them is a guess
+ * @property {boolean} [isGuessed] whether the key column is a guess
  * @property {boolean} [isReread] whether it was read before, with other options
  * @property {boolean} [hadRejected] whether the keys lacked rejected rows before it was first read
  * @property {string | null} [column] the key column; `null` keeps those of the topics
