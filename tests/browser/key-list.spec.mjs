@@ -177,3 +177,18 @@ test('a row that is reused shows only the sign of its new key', async ({ page })
   }
   expect(seen).toEqual(new Set(['on', 'off']));
 });
+
+test('a search result that is clicked is the key of both the sentence and the why strip', async ({ page }) => {
+  await openFile(page, 'tenants.csv', TENANTS);
+  const [why, legend] = [page.getByRole('group', { name: 'Why' }).locator('.why-key'), page.locator('.legend')];
+  await input(page).fill('ant-203');
+  await expect(why).toHaveText('ant-203');
+  const withDraft = await legend.innerText();
+  await options(page).filter({ hasText: 'tenant-2036' }).click();
+  await expect(page.locator('.says')).toContainText('tenant-2036');
+  await expect(why).toHaveText('tenant-2036');
+  await expect(legend).not.toHaveText(withDraft, { useInnerText: true });
+  await expect(options(page)).toHaveCount(10);
+  await input(page).fill('ant-204');
+  await expect(why).toHaveText('ant-204');
+});

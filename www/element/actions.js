@@ -112,6 +112,8 @@ export function actionsOf(controller) {
     const pinned = pointer.pinnedIn(report);
     const key = keyOf(pick);
     if (key !== null) view?.reveal(Uint32Array.of(key));
+    // The text in the input was a search for this key, and is no longer drawn as a key of its own.
+    if (key !== null) store.draft = '';
     // The list stays as it is while one of its keys is pinned or unpinned.
     const staysListed = key !== null && pointer.selection !== null && view?.means(pointer.selection).includes(key);
     if (!staysListed) pointer.selection = store.can.keyList && pick !== pinned && hasKeyList(pick) ? pick : null;
@@ -220,6 +222,7 @@ export function actionsOf(controller) {
       session.before.settle();
       loop.ask(DRAW, true);
     },
+    hasDraft: () => store.draft !== '',
     isSlow: () => session.cost > SLOW,
     /** Records the partition in which a key was seen. @param {'a' | 'b'} side @param {number} id @param {string} partition */
     saw(side, id, partition) {

@@ -45,8 +45,6 @@ export class Entry {
   #isNarrow = false;
   /** Whether any of the text was pasted. */
   #hasPaste = false;
-  /** Whether the text is an unknown key, which is shown where it would go. */
-  hasDraft = false;
   #file = el('input', { type: 'file', class: 'hidden', tabindex: -1, 'aria-hidden': 'true' });
   /** The topic that the file being chosen is for. @type {string | undefined} */
   #topic;
@@ -142,6 +140,11 @@ export class Entry {
     const isRow = hasColumns(report) && text.includes(',');
     const isKey = kind !== 'refused' && !isRow && !losesPrefixes && !report.keys.counted;
     return { text, isKey, isLookup: effect === 'look-up' };
+  }
+
+  /** Whether the text is an unknown key, which is shown where it would go. */
+  get hasDraft() {
+    return Boolean(this.#listing?.draft) && this.#actions.hasDraft();
   }
 
   /** Draws what is typed, and filters the list. */
@@ -298,8 +301,8 @@ export class Entry {
 
   /** Says what the list has found for the text. @param {import('./listing.js').Listing} listing @param {Now} now */
   showListing(listing, now) {
-    const [{ draft, total, isLookup }, { words }] = [listing, now];
-    [this.#listing, this.hasDraft] = [listing, draft !== null];
+    const [{ total, isLookup }, { words }] = [listing, now];
+    this.#listing = listing;
     const [like, { example, typed }] = [this.#like, now.state.scenario];
     const hasHelp = example ? typed.length > 0 : !this.#isStart && !isLookup && !now.report.observed;
     this.#offer.update(like, hasHelp, words);
