@@ -2,7 +2,7 @@
 
 import { ChartView, PASSIVE } from '../figure/chart-view.js';
 import { freshId } from '../ui/controls.js';
-import { el, patch, setAttribute, setText, sign } from '../ui/dom.js';
+import { breakable, el, patch, setAttribute, setText, sign } from '../ui/dom.js';
 
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('../element/controller.js').Context} Context */
@@ -42,14 +42,10 @@ class Card {
     const name = nameOf(column, words);
     this.radio.value = column;
     this.radio.checked = isKey;
-    setText(this.#name, name);
-    setAttribute(this.#name, 'title', name);
+    patch(this.#name, breakable(name));
     const count = words.text('candidates.distinct', { n: distinct }, distinct);
     setText(this.#distinct, isIncomplete ? `> ${count}` : count);
-    patch(this.#result, [
-      sign(mark),
-      el('span', {}, el('b', {}, result), ' ', el('span', { 'data-incomplete': isIncomplete }, note)),
-    ]);
+    patch(this.#result, [sign(mark), el('span', {}, el('b', {}, result), ' ', el('span', {}, note))]);
   }
 }
 

@@ -4,7 +4,7 @@ import { topicById } from '../base/counts.js';
 import { valueOf } from '../base/fields.js';
 import { decisive, isAssumed } from '../base/origin.js';
 import { Count } from './count.js';
-import { badge, el, patch, setAttribute, sign } from '../ui/dom.js';
+import { badge, breakable, el, patch, setAttribute, sign } from '../ui/dom.js';
 import { Menu } from '../ui/menu.js';
 import { topicSettings } from './topic-settings.js';
 
@@ -48,13 +48,6 @@ function producer(id, now) {
   const text = el('span', {}, short, el('i', {}, remark), ['', ...otherSettings(id, now)].join(' · '));
   return [...library, text, sign('down')];
 }
-
-/** A name that wraps only after a separator. @param {string} name */
-const breakable = (name) =>
-  name
-    .split(/(?<=[._-])/)
-    .flatMap((part) => [el('wbr'), part])
-    .slice(1);
 
 export class Topic {
   #id;

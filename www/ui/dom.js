@@ -199,3 +199,10 @@ export function setSign(holder, name) {
  * @param {string} letter
  */
 export const badge = (letter) => el('span', { class: `badge ${letter.toLowerCase()}`, 'aria-hidden': 'true', 'data-letter': letter });
+
+/** A name that can wrap after a separator. @param {string} name */
+export const breakable = (name) =>
+  name
+    .split(/(?<=[._-])/)
+    .flatMap((part) => [el('wbr'), part])
+    .slice(1);
