@@ -3,7 +3,7 @@
 import { act, axe, closeMenu, expect, field, menu, open, panel, sentence, settled, test } from './support.mjs';
 
 test('a file leads to a recommendation, and a selected count has its command', async ({ page }) => {
-  await open(page, '', false);
+  await open(page, 'v1:topics=1', false);
   await page.locator('input[type="file"]').first().setInputFiles('tests/fixtures/workloads/tenants.csv');
   await expect(page.locator('.keyview')).toContainText('tenant-01');
   await field(page, 'a').fill('6');
