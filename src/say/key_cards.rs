@@ -32,8 +32,8 @@ impl KeyCard {
             (Some(true), None) => Tone::Problem,
             (Some(false), None) => Tone::Good,
         };
-        let values =
-            values![ratio = voice.words.ratio(load.max_over_mean), column = candidates::name(voice, candidate)];
+        let column = candidates::name(&voice.clone().with_whole_names(), candidate);
+        let values = values![ratio = voice.words.ratio(load.max_over_mean), column = column];
         let say = |id| voice.message_with(id, &values).plain();
         let result = reservation.map(|reservation| reservation::label(voice, reservation).plain());
         let is_salted = voice.topics().any(|topic| topic.settings.salt > 1);
