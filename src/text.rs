@@ -5,6 +5,8 @@ pub(crate) mod distinct;
 pub(crate) mod found;
 #[cfg(feature = "chart")]
 pub(crate) mod labels;
+#[cfg(feature = "chart")]
+pub(crate) mod meaning;
 pub(crate) mod number;
 pub(crate) mod shorten;
 pub(crate) mod tagged;

@@ -120,7 +120,7 @@ fn draw_title(pen: &mut Pen, report: &Report, side: Side, layout: &Layout, area:
         topic_labels::title(report, side, font, area.width, title)
     } else {
         let name = topic_labels::fit(report, side, font, area.width / 2.0);
-        header.reserve(Rect { width: font.words_width(&name) + labels::GAP, height: TEXT_LINE, ..area });
+        header.reserve(Rect { width: font.text_width(&name), height: TEXT_LINE, ..area });
         name
     };
     pen.text_left((area.x, area.y - layout.title_height + TEXT_LINE / 2.0), font, color, &title);

@@ -15,6 +15,8 @@ use crate::{
     scenario::{Given, Lang, Table, link},
 };
 
+mod truth;
+
 const CHARTS: [Chart; 3] = [Chart::Mapping, Chart::Matrix, Chart::Load];
 const PAGE: [f64; 2] = [664.0, 440.0];
 const PHONE: [f64; 2] = [358.0, 290.0];

@@ -86,6 +86,7 @@ impl Theme {
             | Meaning::MatchingLineWithDot
             | Meaning::MatchingBar
             | Meaning::MatchingKey
+            | Meaning::MatchingTile
             | Meaning::SameSlot => self.on,
             Meaning::MatchingCell | Meaning::Diagonal => self.on_mid,
             Meaning::MismatchedLine
@@ -93,6 +94,7 @@ impl Theme {
             | Meaning::MismatchedDashesWithDiamond
             | Meaning::MismatchedBar
             | Meaning::MismatchedKey
+            | Meaning::MismatchedTile
             | Meaning::HotPartition
             | Meaning::DifferentSlots
             | Meaning::DifferentSlotsLine

@@ -7,9 +7,9 @@ use super::Voice;
 use crate::{choice::choice, scenario::Panel};
 
 #[cfg(feature = "chart")]
-pub(crate) mod meaning;
+mod meaning;
 
-/// An entry of a chart's legend. Returned by [`Voice::legend`] and `chart::legend`.
+/// An entry of a chart's legend. Returned by [`Voice::legend`] and `Voice::legend_of`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), derive(tsify::Tsify), tsify(missing_as_null))]
 #[serde(rename_all = "camelCase")]

@@ -199,7 +199,7 @@ impl Voice<'_> {
     }
 
     /// The part of the [open panel](crate::scenario::Panel)'s legend that does not depend on what is drawn; may be empty.
-    /// `chart::legend` adds the marks of Mapping, Alignment, Load and Redis.
+    /// `legend_of` adds the marks of Mapping, Alignment, Load and Redis.
     pub fn legend(&self) -> Vec<LegendEntry> {
         (chart_area_text(self).legend)(self)
     }

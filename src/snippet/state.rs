@@ -4,12 +4,9 @@ use alloc::{format, string::String};
 
 use super::{Control, Options, Palette};
 use crate::{
-    chart::{Chart, Drawing, Look, meanings, svg},
+    chart::{Chart, Drawing, Look, Meanings, meanings_of, svg},
     report::{Pick, Report},
-    say::{
-        LegendEntry, SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html,
-        legend::meaning::Meanings,
-    },
+    say::{LegendEntry, SaidChart, Voice, Words, caption::SaidCaption, escape, figure::html as text_html},
     scenario::link,
 };
 
@@ -101,7 +98,7 @@ pub(super) fn legend(
 ) -> String {
     let drawn = chart.and_then(|chart| Drawing::from_id(chart.id)).map_or_default(|drawing| {
         let [narrow, wide] =
-            sizes.map(|size| meanings(drawing, voice.report.shown(), &look(voice, size, is_captioned)));
+            sizes.map(|size| meanings_of(drawing, voice.report.shown(), &look(voice, size, is_captioned)));
         Meanings(narrow.0 | wide.0)
     });
     let entry = |entry: &LegendEntry| format!("<span data-swatch=\"{}\">{}</span> ", entry.swatch, escape(&entry.text));

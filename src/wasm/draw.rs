@@ -169,7 +169,7 @@ impl View {
     pub fn meanings(&self, chart: &str, options: &Ts<DrawOptions>) -> Result<u32, JsError> {
         let chart = chart_of(chart)?;
         let (report, look) = self.look(chart, &options.to_rust()?);
-        Ok(chart::meanings(chart, report, &look).0)
+        Ok(chart::meanings_of(chart, report, &look).0)
     }
 
     /// The height in CSS pixels that the slot chart needs for all its rows.

@@ -7,13 +7,13 @@ use wasm_bindgen::prelude::*;
 
 use super::{Language, View, all};
 use crate::{
+    chart::Meanings,
     report::Pick,
     say::{
         CsvForm, CsvPart, LegendEntry, Said, Sentence, SortableTable, TAKEN_ROWS, Text, Voice,
         caption::SaidCaption,
         companion::Companion,
         fix::ways::{self, Way},
-        legend::meaning::Meanings,
     },
     scenario::Panel,
 };

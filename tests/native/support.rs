@@ -15,8 +15,13 @@ pub fn pasted_fields(text: impl AsRef<[u8]>) -> Option<String> {
 }
 
 /// The whole legend of the open panel, with its first chart at the default size.
-pub fn legend(voice: &copartition::say::Voice) -> Vec<copartition::say::LegendEntry> {
+pub fn legend(
+    report: &copartition::report::Report,
+    voice: &copartition::say::Voice,
+) -> Vec<copartition::say::LegendEntry> {
     use copartition::chart::{self, Chart, Look};
     let first = voice.all().charts.first().and_then(|chart| Chart::from_id(chart.id));
-    first.map_or_else(|| voice.legend(), |chart| chart::legend(chart, voice, &Look::new(chart, 692.0, voice.labels())))
+    voice.legend_of(
+        first.map_or_default(|chart| chart::meanings(chart, report.shown(), &Look::new(chart, 692.0, voice.labels()))),
+    )
 }

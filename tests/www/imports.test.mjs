@@ -117,5 +117,5 @@ test('the folders of www import only those below them', () => {
 });
 
 test('the modules of src import only those below them', () => {
-  assert.deepEqual(forbidden('src', /^(?!lib\.rs|.*tests\.rs).*\.rs$/, rustImports, SRC), []);
+  assert.deepEqual(forbidden('src', /^(?!lib\.rs|.*tests(\.rs|\/)).*\.rs$/, rustImports, SRC), []);
 });

@@ -243,9 +243,11 @@ fn draw_dots(pen: &mut Pen, plot: &Plot, report: &Report, states: &States) {
 
 /// Interpolates between a pale and a full colour. `relative_share` is the cell's share divided by the largest, 0 to 1.
 fn cell_color(pen: &Pen, cell: &Cell, relative_share: f64, state: State) -> Rgb {
-    let (meaning, full) =
-        if cell.a == cell.b { (Meaning::MatchingCell, pen.theme.on) } else { (Meaning::MismatchedCell, pen.theme.off) };
-    let pale = pen.paint(meaning);
+    let (pale, full) = if cell.a == cell.b {
+        (pen.theme.on_mid, pen.paint(Meaning::MatchingTile))
+    } else {
+        (pen.theme.off_mid, pen.paint(Meaning::MismatchedTile))
+    };
     match state {
         State::Pinned | State::Hover => full,
         State::Plain => pale.mix(full, MIN_INTENSITY + (1.0 - MIN_INTENSITY) * relative_share),

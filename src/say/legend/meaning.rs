@@ -1,71 +1,30 @@
-//! What the marks of Mapping, Alignment, Load and Redis mean. Those charts return the meanings that they drew, and their legend has an
-//! entry for each.
+//! The legend's entry for each kind of mark that a chart has drawn.
 
 use alloc::{string::String, vec::Vec};
 
 use super::{LegendEntry, Swatch};
 use crate::{
-    choice::choice,
     say::{Voice, key_names, panel::mapping::outcome_messages},
+    text::meaning::{Meaning, Meanings},
 };
 
-choice! {
-    /// A kind of mark, in the order of a legend.
-    pub(crate) enum Meaning {
-        MatchingLine = "matching-line",
-        MatchingLineWithDot = "matching-line-with-dot",
-        MatchingBar = "matching-bar",
-        MatchingKey = "matching-key",
-        MatchingCell = "matching-cell",
-        MismatchedLine = "mismatched-line",
-        MismatchedDashes = "mismatched-dashes",
-        MismatchedDashesWithDiamond = "mismatched-dashes-with-diamond",
-        MismatchedBar = "mismatched-bar",
-        MismatchedKey = "mismatched-key",
-        MismatchedCell = "mismatched-cell",
-        Diagonal = "diagonal",
-        /// The area of a mark is its share of the traffic.
-        Area = "area",
-        /// One record of a small load.
-        Record = "record",
-        /// One with the commonest value of a column that is not the key.
-        MarkedRecord = "marked-record",
-        HotKeyRecord = "hot-key-record",
-        HotPartition = "hot-partition",
-        HotKey = "hot-key",
-        /// A bucket of the heaviest key, which is salted.
-        Bucket = "bucket",
-        Mean = "mean",
-        Expected = "expected",
-        /// Records without a fixed partition.
-        Spread = "spread",
-        SameSlot = "same-slot",
-        DifferentSlots = "different-slots",
-        DifferentSlotsLine = "different-slots-line",
-        HotMaster = "hot-master",
-        HotSlot = "hot-slot",
-        HashedPart = "hashed-part",
-    }
-}
-
-/// A set of meanings, as one bit each.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Meanings(pub u32);
-
-const _: () = assert!(Meaning::ALL.len() <= u32::BITS as usize);
-
-impl Meanings {
-    pub const fn with(self, meaning: Meaning) -> Self {
-        Self(self.0 | 1 << meaning as u32)
-    }
-
-    pub fn has(self, meaning: Meaning) -> bool {
-        self.with(meaning) == self
-    }
-}
-
 impl Voice<'_> {
-    /// The legend of the marks that a chart of this report has drawn.
+    /// The whole legend of a chart of this report: an entry for each kind of mark that it has, and then [`legend`](Self::legend).
+    ///
+    /// ```
+    /// use copartition::{chart::{self, Chart, Look}, report::report, say::{Voice, Words}, scenario::{Lang, Scenario}};
+    ///
+    /// let (report, words) = (report(&Scenario::default(), Vec::new()), Words::of(Lang::En));
+    /// let voice = Voice::new(&report, &words);
+    /// let look = Look::new(Chart::Mapping, 692.0, voice.labels());
+    /// let legend = voice.legend_of(chart::meanings(Chart::Mapping, &report, &look));
+    /// assert_eq!((legend[0].swatch, legend[0].text.as_str()), ("level", "same partition"));
+    /// ```
+    pub fn legend_of(&self, drawn: Meanings) -> Vec<LegendEntry> {
+        [self.explain(drawn), self.legend()].concat()
+    }
+
+    /// The entries of the marks alone.
     pub(crate) fn explain(&self, drawn: Meanings) -> Vec<LegendEntry> {
         let entry = |meaning: &Meaning| {
             let (swatch, message) = self.symbol_and_message(*meaning);
@@ -92,12 +51,14 @@ impl Voice<'_> {
             Meaning::MatchingBar => (Swatch::MatchingBar, matches),
             Meaning::MatchingKey => (Swatch::Dot, "legend.same"),
             Meaning::MatchingCell => (Swatch::MatchingCell, "legend.same"),
+            Meaning::MatchingTile => (Swatch::MatchingBar, "legend.same"),
             Meaning::MismatchedLine => (Swatch::ThinLine, misses),
             Meaning::MismatchedDashes => (Swatch::DashedLine, misses),
             Meaning::MismatchedDashesWithDiamond => (Swatch::DashedLineWithDiamond, misses),
             Meaning::MismatchedBar => (Swatch::MissingBar, misses),
             Meaning::MismatchedKey => (Swatch::Diamond, "legend.other"),
             Meaning::MismatchedCell => (Swatch::MismatchedCell, "legend.other"),
+            Meaning::MismatchedTile => (Swatch::MissingBar, "legend.other"),
             Meaning::Diagonal => (Swatch::Diagonal, "legend.diagonal"),
             Meaning::Area => (Swatch::None, "legend.area"),
             Meaning::Record if load.units.as_ref().is_some_and(|units| units.may_be_percentages) => {

@@ -57,7 +57,7 @@ fn the_legend_has_only_the_lines_that_are_drawn() {
         let report = join(&format!("a.client=java&b.client=java&{fields}"));
         let voice = Voice::new(&report, &Words::of(Lang::En));
         assert_eq!(voice.all().charts.len(), 1, "{fields}");
-        let legend = crate::support::legend(&voice);
+        let legend = crate::support::legend(&report, &voice);
         assert_eq!(legend.iter().any(|entry| entry.text == "different partition"), has_mismatch, "{fields}");
     }
 }

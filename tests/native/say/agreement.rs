@@ -30,7 +30,7 @@ fn the_number_of_keys_is_no_cause_of_skew_where_it_is_average() {
 fn under_a_salt_the_legend_names_the_buckets() {
     let has_entry = |salt: u32, text: &str| {
         let report = read(&format!("a=6&a.salt={salt}&panel=load&patterns=t-<1..500>&shares=globex,40"));
-        crate::support::legend(&voice(&report)).iter().any(|entry| entry.text.contains(text))
+        crate::support::legend(&report, &voice(&report)).iter().any(|entry| entry.text.contains(text))
     };
     assert!(!has_entry(0, "buckets") && has_entry(4, "buckets"));
 }

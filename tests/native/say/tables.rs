@@ -76,7 +76,7 @@ fn everything(lang: Lang, scenarios: &str) -> String {
         for one in voice.measures() {
             each("measure", &[one.id.into(), one.label].into_iter().chain(one.values).collect::<Vec<_>>());
         }
-        for entry in legend(&voice) {
+        for entry in legend(&report, &voice) {
             each("legend", &[entry.swatch.into(), entry.text]);
         }
     }

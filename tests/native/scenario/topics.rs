@@ -191,7 +191,7 @@ fn the_slot_chart_of_many_keys_shows_masters_and_tags() {
     for text in [">8.6% of the keys<", ">82% of the keys<", ">acme<", ">+1,799 more<", ">11304<"] {
         assert!(drawn.contains(text), "{text}");
     }
-    assert!(crate::support::legend(&voice).iter().any(|entry| entry.text == "same slot"));
+    assert!(crate::support::legend(&report, &voice).iter().any(|entry| entry.text == "same slot"));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{Key, SIZES, World, draw, look, shape};
 use crate::{
-    chart::{Chart, Look, Theme, UNIT, geometry::Point, legend, pen::Pen, scene::Mark, theme::Rgb},
+    chart::{Chart, Look, Theme, UNIT, geometry::Point, pen::Pen, scene::Mark, theme::Rgb},
     redis::slot,
     report::{Pick, Report},
     say::{Voice, Words},
@@ -35,7 +35,7 @@ fn hue(theme: &Theme, color: Rgb) -> Option<Hue> {
 /// The colour of a swatch's top layer, by the styles that are generated from the page's symbols.
 fn swatch_color(theme: &Theme, swatch: &str) -> Option<Rgb> {
     let rule =
-        include_str!("../../snippet/swatches.css").split_once(&format!("'{swatch}'] {{"))?.1.split('}').next()?;
+        include_str!("../../../snippet/swatches.css").split_once(&format!("'{swatch}'] {{"))?.1.split('}').next()?;
     let name = rule.rsplit_once("var(--cp-")?.1.split(')').next()?;
     theme.tokens().iter().find(|(token, _)| *token == name).map(|(_, color)| Rgb::new(*color))
 }
@@ -71,7 +71,7 @@ fn check(chart: Chart, fields: &[&str], judge: impl Fn(&View, &Report, &str)) {
                 shapes.iter().filter_map(|((center, color), kind)| Some((*center, hue(&pen.theme, *color)?, *kind)));
             let marks: Vec<_> = hues.collect();
 
-            let entries = legend(chart, &Voice::new(&report, &words), &look);
+            let entries = Voice::new(&report, &words).legend_of(pen.meanings.get());
             let colors: Vec<_> =
                 entries.iter().filter_map(|entry| Some((swatch_color(&pen.theme, entry.swatch)?, entry))).collect();
             for (color, entry) in &colors {

@@ -2,8 +2,8 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::{Chart, Drawing, Look, compose, geometry::Point, pen::Pen, scene::Mark, theme::Rgb};
 use crate::{
+    chart::{Chart, Drawing, Look, compose, geometry::Point, pen::Pen, scene::Mark, theme::Rgb},
     hash::murmur2,
     report::{Report, report},
     rng::SplitMix64,
