@@ -286,8 +286,8 @@ for (const [way, importMarks] of Object.entries(WAYS))
 
 const TABLE = lines(table(Array.from({ length: 300 }, (_, n) => `qzx${1000 + n}`)));
 
-async function openTable(page, text = TABLE) {
-  await open(page, '', false);
+async function openTable(page, text = TABLE, link = '') {
+  await open(page, link, false);
   await openFile(page, 'keys.csv', text);
   await expect.poll(() => linkOf(page)).toContain('imported=keys');
   await field(page, 'a').fill('12');
@@ -300,7 +300,7 @@ for (const [size, text] of [
   ['20,000', lines(table(Array.from({ length: 20_000 }, (_, n) => `customer-${n}`)))],
 ])
   test(`a snippet of ${size} imported keys never goes live, and its file asks for them`, async ({ page }) => {
-    await openTable(page, text);
+    await openTable(page, text, 'v1:topics=1&panel=load');
     const result = await sentence(page).textContent();
     await openDialog(page);
     const snippet = await downloaded(page, act(page, 'save-include'));

@@ -21,7 +21,7 @@ export class ChartArea {
   /**
    * @param {import('../element/controller.js').Context} context
    * @param {() => number | undefined} time the second of the lag model
-   * @param {() => void} onDrawn
+   * @param {() => boolean} onDrawn returns whether it has changed the legend, and so perhaps the charts' height
    */
   constructor(context, time, onDrawn) {
     this.#onDrawn = onDrawn;
@@ -83,8 +83,9 @@ export class ChartArea {
   }
 
   draw() {
-    for (const { view } of this.#charts.values()) if (!view.element.hidden) view.draw();
-    this.#onDrawn();
+    const drawAll = () => this.#charts.forEach(({ view }) => view.element.hidden || view.draw());
+    drawAll();
+    if (this.#onDrawn()) drawAll();
   }
 
   /** The size of each chart for export. One behind a closed disclosure gets the first one's width. @param {Now} now */

@@ -61,10 +61,12 @@ export class Legend {
     setAttribute(this.element, 'data-panel', panel);
   }
 
-  /** Gives each kind of mark that was drawn an entry. */
+  /** Gives each kind of mark that was drawn an entry. Returns whether the entries have changed. */
   followCharts() {
     const meanings = this.#charts.meanings(this.#source.charts);
-    if (meanings !== this.#meanings) this.show([...this.#charts.entries(meanings), ...this.#source.remarks]);
+    if (meanings === this.#meanings) return false;
     this.#meanings = meanings;
+    this.show([...this.#charts.entries(meanings), ...this.#source.remarks]);
+    return true;
   }
 }
