@@ -28,8 +28,9 @@ export class Charts {
   #context;
   /** The key that the why strip follows while none is selected. @type {number | undefined} */
   #explained;
-  /** The kinds of mark that each chart has, and the view whose marks have arrived. @type {Map<string, {meanings: number, settled: object | null}>} */
+  /** The kinds of mark that each chart has, its size, and the view whose marks have arrived. @type {Map<string, {meanings: number, size: Size, settled: object | null}>} */
   #drawn = new Map();
+  #isLegendStale = false;
 
   /** @param {Context} context */
   constructor(context) {
@@ -106,11 +107,9 @@ export class Charts {
     const { gone, isKept } = session.before;
     const showsOneState = host.caption || ((this.#hasCompanions || chart === 'slots') && !isKept);
     const scale = this.#scale;
+    const layout = { ...size, width: size.width / scale, height: size.height / scale, ratio: size.ratio * scale };
     const { meanings, hasEarlier } = view.draw(this.#name(chart), canvas, {
-      time: size.time,
-      width: size.width / scale,
-      height: size.height / scale,
-      ratio: size.ratio * scale,
+      ...layout,
       ...this.#look,
       ...this.#goal,
       ...this.#userKeys,
@@ -129,13 +128,24 @@ export class Charts {
     // A legend's height can decide which rows fit, so one view's entries only accumulate.
     const last = this.#drawn.get(chart);
     const all = last?.settled === view ? last.meanings | meanings : meanings;
-    this.#drawn.set(chart, { meanings: all, settled: gone >= 1 ? view : null });
-    // The legend cannot change the layout while a resize is being reported.
-    if (all !== (last?.meanings ?? 0) && !chart.endsWith('-small')) loop.ask(DRAW);
+    this.#drawn.set(chart, { meanings: all, size: layout, settled: gone >= 1 ? view : null });
+    if (all === (last?.meanings ?? 0) || chart.endsWith('-small')) return;
+    // The legend usually asks in this task. It cannot while a resize is being reported, and then needs a frame.
+    this.#isLegendStale = true;
+    queueMicrotask(() => this.#isLegendStale && loop.ask(DRAW));
+  }
+
+  /** Takes the marks that a chart will have at its last size, so that its legend need not change after the layout. @param {string} chart */
+  predictMarks(chart) {
+    const [last, view] = [this.#drawn.get(chart), this.#view];
+    if (!last || !view || last.settled === view) return;
+    const meanings = view.meanings(this.#name(chart), { ...last.size, ...this.#look, gone: -1 });
+    this.#drawn.set(chart, { ...last, meanings, settled: null });
   }
 
   /** The kinds of mark that these charts have drawn, as bits. @param {string[]} charts */
   meanings(charts) {
+    this.#isLegendStale = false;
     return charts.reduce((all, chart) => all | (this.#drawn.get(chart)?.meanings ?? 0), 0);
   }
 

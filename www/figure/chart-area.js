@@ -83,9 +83,9 @@ export class ChartArea {
   }
 
   draw() {
-    const drawAll = () => this.#charts.forEach(({ view }) => view.element.hidden || view.draw());
-    drawAll();
-    if (this.#onDrawn()) drawAll();
+    const views = [...this.#charts.values()].map(({ view }) => view).filter((view) => !view.element.hidden);
+    for (const view of views) view.draw();
+    if (this.#onDrawn()) for (const view of views) if (view.hasOtherHeight) view.draw();
   }
 
   /** The size of each chart for export. One behind a closed disclosure gets the first one's width. @param {Now} now */

@@ -116,6 +116,11 @@ export class ChartView {
     setAttribute(this.canvas, 'tabindex', still ? null : 0);
   }
 
+  /** Whether its height has changed since it was drawn. */
+  get hasOtherHeight() {
+    return this.element.clientHeight !== this.#height;
+  }
+
   /** Draws, once its room is known and if there is any. */
   draw() {
     // The first picture does not wait to be told its width, so that nothing moves below it.

@@ -8,6 +8,9 @@ import { SWATCHES, SWATCH_HEIGHT, pathAttributes } from '../ui/swatches.js';
 /** Panels in which widths or tints can count keys or traffic. */
 const MEASURED = ['mapping', 'alignment', 'consumers', 'change'];
 
+/** Up to this many keys, a change often adds or removes a kind of mark. */
+const MAX_PREDICTED_KEYS = 20;
+
 /** @param {string} id */
 function symbol(id) {
   const { width, paths } = SWATCHES[id] ?? { width: 0, paths: [] };
@@ -21,12 +24,17 @@ export const legendEntries = (tag, legend) =>
 
 export class Legend {
   #charts;
+  #listed = '';
   /** @type {{charts: string[], remarks: import('../pkg/copartition.js').LegendEntry[]}} */
   #source = { charts: [], remarks: [] };
   /** The kinds of mark that the entries explain; `null` if they are outdated. @type {number | null} */
   #meanings = null;
   /** Renders the entries. @type {(entries: import('../pkg/copartition.js').LegendEntry[]) => void} */
-  show = (entries) => patch(this.list, legendEntries('li', entries));
+  show = (entries) => {
+    const listed = JSON.stringify(entries);
+    if (listed !== this.#listed) patch(this.list, legendEntries('li', entries));
+    this.#listed = listed;
+  };
 
   /**
    * @param {import('../element/charts.js').Charts} charts
@@ -51,6 +59,7 @@ export class Legend {
     const cards = panel === 'load' && !preview ? (report.load.candidates ?? []).map((_, index) => `candidate-${index}`) : [];
     this.#source = { charts: [...said.charts.slice(0, 1).map(({ id }) => id), ...cards], remarks: said.legend };
     this.#meanings = null;
+    if (report.keys.distinct <= MAX_PREDICTED_KEYS && said.charts.length > 0) this.#charts.predictMarks(said.charts[0].id);
     this.followCharts();
     setText(this.earlier, words.text('page.earlier'));
     setText(this.hint, words.text('legend.drag'));
