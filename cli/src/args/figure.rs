@@ -52,6 +52,9 @@ pub struct Order {
     /// Write the snippet to NAME.mdx, for Docusaurus or Astro. Implies --no-script
     #[arg(long, conflicts_with_all = ["width", "picture"])]
     pub mdx: bool,
+    /// Put all of a link's imported data into the figure, so that it can go live. Otherwise such a link gives a snippet
+    #[arg(long)]
+    pub with_keys: bool,
     /// Omit the <co-partition> element, for example for a page that never loads its script
     #[arg(long)]
     pub bare: bool,

@@ -3,6 +3,7 @@
 mod compose;
 #[cfg(test)]
 mod essay_tests;
+mod replace;
 #[cfg(test)]
 mod tests;
 
@@ -30,32 +31,45 @@ pub fn run(order: &Order) -> Result {
     }
     order.scenarios.iter().try_for_each(|source| source.check(order.lang))?;
     fs::create_dir_all(&order.out).map_err(|error| format!("{}: {error}", order.out.display()))?;
-    if order.bare && !order.is_snippet() && order.controls.is_some() {
-        let values = [("field", "--controls"), ("other", "--bare")];
-        terminal::warning(&request::words(order.lang).with("cli.unused.with", &values, 1));
+    let words = request::words(order.lang);
+    if order.bare && order.controls.is_some() && !order.scenarios.iter().any(|source| order.is_snippet(source)) {
+        terminal::warning(&words.with("cli.unused.with", &[("field", "--controls"), ("other", "--bare")], 1));
     }
+    let mut files = Vec::new();
     for source in &order.scenarios {
+        if order.withheld(source).is_some() && !order.no_script && !order.mdx {
+            terminal::note(&words.text("cli.figureHasImported"));
+        }
         let name = order.name(source);
-        if !order.is_snippet() && !order.bare && source.without_imported().is_some() {
-            terminal::note(&request::words(order.lang).text("cli.figureHasImported"));
-        }
-        let files = if order.is_snippet() { vec![order.snippet(source, &name)?] } else { order.files(source, &name) };
-        for File { name, text } in files {
-            let path = order.out.join(name);
-            fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
-            terminal::write_data(format!("{}\n", path.display()).as_bytes())?;
-        }
+        files.extend(if order.is_snippet(source) {
+            vec![order.snippet(source, &name)?]
+        } else {
+            order.files(source, &name)
+        });
+    }
+    if let Some(path) = files.iter().map(|file| order.out.join(&file.name)).find(|path| !replace::is_allowed(path)) {
+        return Err(words.with("cli.notAFigure", &[("given", &path.display().to_string())], 1).into());
+    }
+    for File { name, text } in files {
+        let path = order.out.join(name);
+        fs::write(&path, text).map_err(|error| format!("{}: {error}", path.display()))?;
+        terminal::write_data(format!("{}\n", path.display()).as_bytes())?;
     }
     Ok(())
 }
 
 impl Order {
-    const fn is_snippet(&self) -> bool {
-        self.no_script || self.mdx
+    /// The link without its imported data, if it has any that may not be published.
+    fn withheld(&self, source: &Source) -> Option<String> {
+        source.without_imported().filter(|_| !self.with_keys)
     }
 
-    const fn is_captioned(&self) -> bool {
-        self.caption || self.title.is_some() || self.is_snippet()
+    fn is_snippet(&self, source: &Source) -> bool {
+        self.no_script || self.mdx || self.withheld(source).is_some()
+    }
+
+    fn is_captioned(&self, source: &Source) -> bool {
+        self.caption || self.title.is_some() || self.is_snippet(source)
     }
 
     /// What tells its files from those of others.
@@ -100,7 +114,7 @@ impl Order {
             width: width.map(f64::from),
             picture,
             compact,
-            caption: self.is_captioned(),
+            caption: self.is_captioned(source),
             title: self.title.clone().unwrap_or_default(),
         });
         for issue in figure.issues() {
@@ -114,8 +128,8 @@ impl Order {
         if self.bare {
             return Default::default();
         }
-        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.is_captioned());
-        let withheld = source.without_imported().filter(|_| self.is_snippet());
+        let (&Self { panel, lang, theme, compact, .. }, caption) = (self, self.is_captioned(source));
+        let withheld = self.withheld(source);
         let set = [
             Some(match (source, &withheld) {
                 (_, Some(link)) => ("co-partition", link.as_str()),

@@ -50,6 +50,8 @@ pub fn run(order: &args::Open) -> Result {
     }
     let file = save_privately(&page)?;
     terminal::write_data(format!("{}\n", file.display()).as_bytes())?;
+    // A browser in a sandbox, such as a snap, has a temporary folder of its own.
+    terminal::note(&request.words.text("cli.pageNotFound"));
     browse(&file, &request.words)
 }
 

@@ -125,6 +125,67 @@ fn a_figure_takes_a_compressed_link() {
     assert_eq!(html("v1z:eJwrM7QCAAIBAOI&b=12"), html("v1:&b=12"));
 }
 
+/// Every form of a figure.
+const FIGURE_FORMS: [&str; 9] = [
+    "",
+    "--compact",
+    "--caption",
+    "--bare",
+    "--bare --title Orders",
+    "--picture inline",
+    "--no-script",
+    "--no-script --bare",
+    "--mdx",
+];
+
+#[test]
+fn a_figure_has_hidden_imported_keys_only_if_asked() {
+    let rows: Vec<_> = (1000..1300).map(|n| format!("qzx{n}")).collect();
+    let link = format!("v1:origin=own&a=6&b=8&join=keyed&rows={}&imported=keys", rows.join(";"));
+    let written = |options: &str| {
+        let folder = tempfile::tempdir().unwrap();
+        let ended = finish(command(&format!("figure {options} --out")).arg(folder.path()).arg(&link), None);
+        assert_eq!(ended.status, 0, "{options}: {}", ended.said);
+        let files = std::fs::read_dir(folder.path()).unwrap();
+        let text: String = files.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+        (rows.iter().filter(|key| text.contains(*key)).count(), text.contains("<co-partition"), ended.said)
+    };
+    for form in FIGURE_FORMS {
+        let (keys, is_live, _) = written(form);
+        assert_eq!((keys, is_live), (0, false), "{form}");
+    }
+    assert!(written("").2.contains("--with-keys"));
+    for form in ["--with-keys", "--with-keys --no-script"] {
+        assert_eq!(written(form), (300, true, String::new()), "{form}");
+    }
+}
+
+#[test]
+fn a_figure_replaces_only_figures() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |link: &str, form: &str| {
+        finish(command(&format!("figure {link} {form} --name post --out")).arg(folder.path()), None)
+    };
+    for link in ["aligned", "v1:rows=oak;elm&imported=keys"] {
+        for form in FIGURE_FORMS.iter().flat_map(|form| [form; 2]) {
+            assert_eq!(write(link, form).status, 0, "{link} {form}");
+        }
+    }
+    let own_files = [
+        ("post.html", "<!doctype html>\n<co-partition link=\"v1:\"></co-partition>\n", ""),
+        ("post.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"><circle r=\"4\"/></svg>\n", ""),
+        ("post.mdx", "# Why joins miss\n", "--mdx"),
+    ];
+    for (name, text, form) in own_files {
+        let folder = tempfile::tempdir().unwrap();
+        std::fs::write(folder.path().join(name), text).unwrap();
+        let ended = finish(command(&format!("figure aligned {form} --name post --out")).arg(folder.path()), None);
+        assert!(ended.status == 2 && ended.said.contains(&format!("{name} is not a figure")), "{}", ended.said);
+        assert_eq!(std::fs::read_to_string(folder.path().join(name)).unwrap(), text);
+        assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1, "nothing is written beside {name}");
+    }
+}
+
 #[test]
 fn a_figure_names_an_output_path_that_is_no_folder() {
     let file = tempfile::NamedTempFile::new().unwrap();

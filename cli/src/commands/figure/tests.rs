@@ -188,7 +188,7 @@ fn a_snippet_has_only_the_imported_keys_that_it_shows() {
          data-controls=\"a=6|12\" data-compact=\"\" data-caption=\"\" data-legend=\"\""
     );
     assert!(text.contains("<svg") && !text.contains("<co-partition") && !tags(&text).concat().contains("qzx"));
-    assert_eq!(html(&[&link, "--caption"]).matches("qzx").count(), 300, "a live figure needs them");
+    assert_eq!(html(&[&link, "--caption", "--with-keys"]).matches("qzx").count(), 300, "a live figure needs them");
 }
 
 /// What stands in the page until the element runs is this figure, with a picture for most readers and one for a phone, in the colours
