@@ -1,13 +1,18 @@
 // The messages that have no place next to a visible control.
 
+import { hasField } from '../base/fields.js';
 import { el, setText } from '../ui/dom.js';
 
 /** Containers whose content is out of sight. */
 const CLOSED = '[hidden]:not(.frame), [popover]:not(:popover-open), details:not([open])';
 
-/** Says that the link lacks the keys; empty if it has them. @param {Pick<import('../element/now.js').Now, 'report' | 'words'>} now @param {number} maxLinkRows */
-export const linkWarning = ({ report, words }, maxLinkRows) =>
-  report.linkComplete ? '' : words.text('state.incomplete', { most: maxLinkRows, each: maxLinkRows / 1000 - 1 });
+/** Says what the link lacks; empty if it is complete. @param {Pick<import('../element/now.js').Now, 'report' | 'words'>} now @param {number} maxLinkRows */
+export function linkWarning({ report, words }, maxLinkRows) {
+  if (report.linkComplete) return '';
+  // The field `data` has the number of keys that did not fit.
+  const id = hasField(report.link, ['data']) ? 'state.incomplete' : 'state.incomplete.samples';
+  return words.text(id, { most: maxLinkRows, each: maxLinkRows / 1000 - 1 });
+}
 
 export class Notice {
   element = el('p', { class: 'issue', part: 'notice', role: 'status', hidden: true });

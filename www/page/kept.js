@@ -13,7 +13,8 @@ const MOST = 4_000_000;
 const PIECE = 4096;
 /** So many are at hand for Back and Forward without being read again. */
 const AT_HAND = 8;
-const NAME = 'copartition:';
+/** No other part of the page uses this prefix, so only these make room. */
+const NAME = 'copartition-tab:';
 
 let count = 0;
 /** Ids sort by age, also across loads of the page. */

@@ -1,14 +1,17 @@
 // Keeps the link's mark of imported data in step with the scenario.
 
-import { hasField } from '../base/fields.js';
+import { STILL, USER_DATA } from '../base/field-table.js';
+import { hasField, valueOf } from '../base/fields.js';
 import { IMPORTED, importedIn } from '../base/imported.js';
 import { linkOf, withLinkText, without } from './scenario.js';
 
 /** @typedef {import('./scenario.js').Scenario} Scenario */
 /** @typedef {import('../base/imported.js').Kind} Kind */
 
-/** The fields that can still name a key after the list has been replaced. */
-const NAMES_KEY = ['pin', 'yours', 'trace.compare', 'redis.families'];
+/** The fields that only select a key. */
+const SELECTIONS = STILL.filter((field) => field in USER_DATA);
+/** Commands and cluster output, which can repeat keys of the list. */
+const OUTPUT = Object.keys(USER_DATA).filter((field) => !['keys', 'pin', 'samples'].includes(USER_DATA[field]));
 
 /** @param {Scenario} scenario @param {string[]} kinds */
 function withKinds(scenario, kinds) {
@@ -20,12 +23,11 @@ function withKinds(scenario, kinds) {
 export const withNewData = (scenario, kind) =>
   withKinds(scenario, [...importedIn(linkOf(scenario)), ...(kind ? [kind] : [])]);
 
-/** No imported key is left in the list. @param {Scenario} scenario */
+/** No imported key is left in the list. What may repeat one stays imported. @param {Scenario} scenario */
 export function withoutImportedKeys(scenario) {
-  const kinds = importedIn(linkOf(scenario));
+  const link = linkOf(scenario);
+  const kinds = importedIn(link);
   if (!kinds.includes('keys') || scenario.data.recording) return scenario;
-  return withKinds(
-    without(scenario, NAMES_KEY),
-    kinds.filter((kind) => kind !== 'keys'),
-  );
+  const output = OUTPUT.some((field) => valueOf(link, field) !== '') ? ['output'] : [];
+  return withKinds(without(scenario, SELECTIONS), [...kinds.filter((kind) => kind !== 'keys'), ...output]);
 }
