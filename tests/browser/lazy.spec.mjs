@@ -197,6 +197,8 @@ async function reopen(page, code) {
   await open(page, '', false);
   await paste(page, code);
   await expect(act(page, 'undo')).toBeEnabled();
+  // The dialog downloads the engine to weigh it. A test build's warning would add a line whenever that ends.
+  await page.route('**/copartition_bg.wasm', (route) => route.fulfill({ body: '' }));
   await menu(page, 'share');
   await act(page, 'embed').click();
 }
