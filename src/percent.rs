@@ -12,8 +12,10 @@ use percent_encoding::{percent_decode_str, percent_encode};
 pub(crate) const PLAIN: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b':').remove(b'/').remove(b'@');
 
+/// A `~` after `:` is always encoded, since browsers cut a fragment at `:~:`.
 pub(crate) fn encode(bytes: &[u8], encoded: &'static AsciiSet) -> String {
-    percent_encode(bytes, encoded).to_string()
+    let text = percent_encode(bytes, encoded).to_string();
+    if text.contains(":~") { text.replace(":~", ":%7E") } else { text }
 }
 
 /// A percent sign without two hex digits after it stands for itself.

@@ -31,6 +31,9 @@ pub struct Field {
     user_data: Option<UserData>,
     /// Whether changing it moves no mark in a chart.
     is_still: bool,
+    /// Whether it belongs to the key list or its records. Other user data may repeat keys of cluster output or commands, as a pin does.
+    #[serde(skip)]
+    is_in_key_list: bool,
 }
 
 /// What a field accepts. Limits are inclusive.
@@ -135,6 +138,10 @@ impl Field {
 
     pub(crate) const fn holds_user_data(&self) -> bool {
         self.user_data.is_some()
+    }
+
+    pub(crate) const fn is_in_key_list(&self) -> bool {
+        self.is_in_key_list
     }
 
     pub(crate) const fn is_still(&self) -> bool {

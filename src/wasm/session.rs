@@ -66,14 +66,6 @@ impl Session {
         });
     }
 
-    /// Retains the rows of the last evaluated link as input data, unless there already is some. Returns whether the session now has rows.
-    pub fn keep(&mut self) -> bool {
-        self.attempt = None;
-        let data = self.before.as_ref().map(|scenario| (Rc::clone(scenario.literal_data()), Vec::new()));
-        self.given.rows = self.given.rows.take().or(data);
-        self.given.rows.is_some()
-    }
-
     /// Runs one slice of a large evaluation, with a work budget of about `rows` rows.
     ///
     /// Returns `true` once the report is ready, so that `evaluate` with the same `link` and `listed` returns immediately. In such

@@ -293,14 +293,14 @@ test("the class can be had without its name, and every method does what it did",
   await figure.evaluate((element, packed) => element.restore(packed), shared[1]);
   await expect.poll(() => figure.evaluate((element) => element.link)).toBe(long);
 
-  // `beside` has the keys that are too long for the link, and brings them back.
+  // `snapshot` has the keys that are too long for the link, and brings them back.
   await figure.evaluate((element) => element.edit("rows", "x".repeat(40_001)));
   await expect.poll(() => figure.evaluate((element) => element.report.keys.distinct)).toBe(1);
   await figure.evaluate(async (element) => {
-    window.kept = [element.link, element.beside];
+    window.kept = [element.link, element.snapshot];
     await element.restore("v1:");
   });
-  await expect.poll(() => figure.evaluate((element) => [element.report.keys.distinct, element.beside])).toEqual([10, null]);
+  await expect.poll(() => figure.evaluate((element) => [element.report.keys.distinct, element.snapshot.data.rows])).toEqual([10, null]);
   await figure.evaluate((element) => element.restore(...window.kept));
   await expect.poll(() => figure.evaluate((element) => element.report.keys.distinct)).toBe(1);
 });

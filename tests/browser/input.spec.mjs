@@ -19,8 +19,13 @@ const stored = (page) =>
     return JSON.stringify([location.href, link, report, history.state, { ...sessionStorage }, { ...localStorage }]);
   });
 
-/** The same without the report, which names the heaviest key of each candidate key column. */
-const shared = async (page) => JSON.stringify(JSON.parse(await stored(page)).toSpliced(2, 1));
+/** The same without the report and the tab's own storage, which have the candidate key columns. */
+const shared = async (page) =>
+  JSON.stringify(
+    JSON.parse(await stored(page))
+      .toSpliced(4, 1)
+      .toSpliced(2, 1),
+  );
 
 const keyCount = (page) => page.locator('.keys > header .summary');
 const settings = (page) => page.evaluate(() => document.querySelector('co-partition').report.settings);
@@ -118,7 +123,7 @@ test('a link has only the columns in use', async ({ page }) => {
   expect(await stored(page)).not.toContain('FAKETOK');
 });
 
-test('a candidate key that is not chosen is not stored', async ({ page }) => {
+test('a candidate key that is not chosen stays in the tab', async ({ page }) => {
   await open(page, '', false);
   for (const name of ['diagnosis', 'national_id']) {
     await paste(page, `order_id,${name}\no-1,PRIVATE1\no-2,PRIVATE2\no-3,PRIVATE1\n`);

@@ -42,7 +42,7 @@ test("odd keys of 2,000 characters survive the address bar and a reload", { tag:
   await expect(sentence(page)).toContainText("11 keys");
   await disclose(page, "table");
   expect([await table(page, "mapping"), await link(page)]).toEqual(before);
-  await expect(notice(page)).toBeHidden();
+  await expect(notice(page)).toContainText("Line 9 has an unpaired surrogate");
   // And the readable form of the same, which is as good.
   await open(page, before[1]);
   await expect(sentence(page)).toContainText("11 keys");
@@ -231,7 +231,7 @@ test("where nothing can be kept the page says so before", { tag: "@full" }, asyn
   await typeKeys(page, users(6000).join("\n"));
   await expect(note(page)).toHaveText("Your data is not in the address bar. A reload loses it.");
   await page.reload();
-  await expect(sentence(page)).toContainText("This link does not include its data.");
+  await expect(sentence(page)).toContainText("The data is not loaded.");
 });
 
 test("of links that come at once the last one holds, and an edit after it counts; a compressed one is taken by address and attribute too", async ({ page }) => {

@@ -144,7 +144,7 @@ test("a damaged file is explained, and replaces the keys only with what could be
 test("a file's name stays after a reload", async ({ page }) => {
   await open(page, "v1:panel=load");
   await give(page, "cities.csv", Buffer.from("key,count\nmedan,3\nbandung,1\n"));
-  await expect.poll(() => page.evaluate(() => history.state?.copartition)).toBeTruthy();
+  await expect.poll(() => page.evaluate(() => history.state?.scenario)).toBeTruthy();
   await page.reload();
   await expect(page.locator(".source")).toHaveText("cities.csv: open it again to choose another column");
 });
@@ -199,7 +199,7 @@ test("UTF-16, a printed table, JSON with paths, and names that are markup", { ta
   await expect(page.locator(".frame img")).toHaveCount(0);
   await page.getByRole("button", { name: "nested.json" }).click();
   await page.getByRole("button", { name: "Close" }).click();
-  await expect(page.locator(".source")).toBeEmpty();
+  await expect(page.locator(".source")).toHaveText("nested.json: open it again to choose another column");
   await expect(page.locator(".keylist li")).toHaveCount(2);
 });
 

@@ -1,11 +1,7 @@
 // Imported data stays in the tab: it is in no address, and in no static output that does not display it.
 
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { inflateSync } from 'node:zlib';
-
-import { strToU8, unzipSync, zipSync } from 'fflate';
 
 import { seeded } from '../seeded.mjs';
 import { article } from './article.mjs';
@@ -22,6 +18,7 @@ import {
   settled,
   test,
 } from './support.mjs';
+import { WAYS, lines, marksOf, openFile, table } from './ways.mjs';
 
 test.use({ reducedMotion: 'reduce', viewport: { width: 1280, height: 800 } });
 
@@ -31,84 +28,11 @@ const MARK = /qzx\d{4}/g;
 const DRAFT = 'copartition:lesson-draft';
 
 const marksIn = (text) => [...new Set(text.match(MARK))];
-const lines = (items) => `${items.join('\n')}\n`;
 const linkOf = (page) => page.locator('co-partition[controls="all"]').evaluate(({ link }) => link);
 
 /** A text with its compressed links unpacked. No mark has a character that an encoding would change. */
 const unpacked = (text) => text.replace(/v1z:([\w-]+)/g, (_, data) => inflateSync(Buffer.from(data, 'base64url')));
 
-function workbook(rows) {
-  const files = unzipSync(readFileSync('tests/fixtures/data/workbooks/orders.xlsx'));
-  const cells = (row) => row.map((text) => `<c t="inlineStr"><is><t>${text}</t></is></c>`).join('');
-  const data = rows.map((row) => `<row>${cells(row)}</row>`).join('');
-  const sheet = strToU8(`<worksheet><sheetData>${data}</sheetData></worksheet>`);
-  return Buffer.from(zipSync({ ...files, 'xl/worksheets/sheet1.xml': sheet, 'xl/worksheets/sheet2.xml': sheet }));
-}
-
-const table = (marks) => [['customer', 'count'], ...marks.map((mark, n) => [mark, Math.ceil(3000 / (n + 1))])];
-const openFile = (page, name, content) =>
-  page.locator('.entry input[type="file"]').setInputFiles({ name, mimeType: '', buffer: Buffer.from(content) });
-
-async function pasteInto(page, target, text) {
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.evaluate((text) => navigator.clipboard.writeText(text), text);
-  await target.click();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.press('ControlOrMeta+v');
-}
-
-/** Each gets the full page with the example, and 300 marks. */
-const WAYS = {
-  'a CSV': (page, marks) => openFile(page, 'keys.csv', lines(table(marks))),
-  'a workbook': (page, marks) => openFile(page, 'keys.xlsx', workbook(table(marks))),
-  'a file of five keys': (page, marks) => openFile(page, 'keys.txt', lines(marks.slice(0, 5))),
-  'a file that is too large for a link': (page, marks) =>
-    openFile(page, 'keys.txt', lines(Array.from({ length: 20_000 }, (_, n) => `${marks[n % 300]}-${n}`))),
-  'a scan': (page, marks) => paste(page, lines(marks.flatMap((id) => [`user:${id}:cart`, `user:${id}:profile`]))),
-  'a kcat export': (page, marks) =>
-    paste(page, lines(marks.map((key, n) => JSON.stringify({ topic: 'orders', partition: n % 6, offset: n, key })))),
-  'a recording': (page, marks) =>
-    paste(
-      page,
-      lines(marks.map((id, n) => `1700000000.000${100 + n} [0 192.0.2.1:1] "RENAME" "draft:${id}" "post:${id}"`)),
-    ),
-  'a command': (page, [id]) => paste(page, `MGET user:${id} cart:${id}`),
-  async 'a command in the input'(page, [id]) {
-    await pasteInto(page, field(page, 'add'), `MGET user:${id} cart:${id}`);
-    await page.keyboard.press('Enter');
-  },
-  async 'a command in its own field'(page, [id]) {
-    await page.getByRole('tab', { name: 'Redis' }).click();
-    await pasteInto(page, page.locator('[data-field="redis.command"]'), `MGET user:${id} cart:${id}`);
-  },
-  'cluster output': (page, marks) =>
-    paste(
-      page,
-      lines([
-        '-------- summary -------\n\nSampled 2453 keys in the keyspace!',
-        ...marks.slice(0, 16).map((id, n) => `hot key found with counter: ${200 - n * 12}\tkeyname: "session:${id}"`),
-      ]),
-    ),
-  'a long paste': (page, marks) => paste(page, lines(marks)),
-  async 'a long paste among typed keys'(page, marks) {
-    await field(page, 'add').pressSequentially('maple\n');
-    await act(page, 'edit').click();
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.evaluate((text) => navigator.clipboard.writeText(text), lines(marks.slice(0, 60)));
-    await page.keyboard.press('ControlOrMeta+End');
-    await page.keyboard.press('ControlOrMeta+v');
-    await settled(page);
-    await act(page, 'edit').click();
-  },
-  async 'a page from `open --to`'(page, marks, info) {
-    mkdirSync(info.outputDir, { recursive: true });
-    const [keys, saved] = ['keys.csv', 'page.html'].map((name) => info.outputPath(name));
-    writeFileSync(keys, lines(table(marks)));
-    const args = ['open', keys, '--a', '6', '--b', '8', '--page', 'dist/copartition.html', '--to', saved];
-    execFileSync('target/debug/copartition', args, { stdio: 'pipe' });
-    await page.goto(pathToFileURL(saved).href);
-  },
-};
 /** Those that are also checked outside the full run. */
 const SAMPLE = ['a CSV', 'a kcat export', 'a command', 'a page from `open --to`'];
 
@@ -206,15 +130,15 @@ const MOVES = {
 /** Waits for the address, which follows after a pause. */
 const addressed = (page) =>
   expect
-    .poll(() => page.evaluate(() => (history.state?.fields ?? []).filter((one) => typeof one === 'string').join('&')))
-    .toMatch(/./)
+    .poll(() => page.evaluate(() => history.state?.isPartial))
+    .toBe(true)
     .then(() => page.waitForTimeout(400));
 
 for (const [way, importMarks] of Object.entries(WAYS))
   test(`${way} stays private`, { tag: SAMPLE.includes(way) ? [] : '@full' }, async ({ page, context }, info) => {
     test.setTimeout(240_000);
     const random = seeded(SEED * 100 + Object.keys(WAYS).indexOf(way));
-    const marks = Array.from({ length: 300 }, (_, n) => `qzx${1000 + n * 29 + random.below(29)}`);
+    const marks = marksOf(random);
     const addresses = await watchAddresses(page);
     await open(page, '', false);
     await importMarks(page, marks, info);
@@ -248,7 +172,7 @@ for (const [way, importMarks] of Object.entries(WAYS))
     await test.step('the address alone asks for the data', async () => {
       const other = await context.newPage();
       await other.goto(page.url());
-      await expect(sentence(other)).toContainText('This link does not include its data.');
+      await expect(sentence(other)).toContainText('The data is not loaded.');
       await other.close();
     });
     await test.step('a copied link has everything, and its snippets stay private', async () => {
@@ -257,7 +181,8 @@ for (const [way, importMarks] of Object.entries(WAYS))
       await expect(act(page, 'copy-link')).toHaveText(/^Copy link with ([\d,]+ keys|cluster output|Redis commands)/);
       const other = await context.newPage();
       await other.goto(await copied(page, act(page, 'copy-link')));
-      await expect(sentence(other)).toHaveText(result);
+      // A link has a recording's tags, but not its commands.
+      await expect(sentence(other)).toHaveText(way === 'a recording' ? /^With tags, each of/ : result);
       expect(await linkOf(other)).toBe(whole);
       await copiesOnlyAtPress(other);
       await checkExports(other);
@@ -310,7 +235,7 @@ for (const [size, text] of [
 
     await open(page, '', false);
     await openFile(page, 'figure.html', Buffer.from(snippet, 'latin1'));
-    await expect(sentence(page)).toContainText('This link does not include its data.');
+    await expect(sentence(page)).toContainText('The data is not loaded.');
     await expect(field(page, 'a')).toHaveValue('12');
     await openFile(page, 'keys.csv', text);
     await expect(sentence(page)).toHaveText(result);
@@ -369,7 +294,7 @@ test('without storage, Back still restores imported keys, and a reload asks for 
   await page.goBack();
   await expect.poll(async () => marksIn(await linkOf(page))).toHaveLength(300);
   await page.reload();
-  await expect(sentence(page)).toContainText('This link does not include its data.');
+  await expect(sentence(page)).toContainText('The data is not loaded.');
 });
 
 test('figures of different links have different file names', async ({ page }) => {

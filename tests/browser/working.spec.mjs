@@ -65,7 +65,7 @@ test("a long table is written piece by piece, and can be stopped", { tag: "@full
   await open(page);
   // Progress appears only after 400 ms, so the throttled export must take far longer.
   await page.locator("co-partition").evaluate(async (element) => {
-    await element.restore("v1:", { rows: new TextEncoder().encode(Array.from({ length: 600_000 }, (_, n) => `user-${n}`).join("\n")), texts: [] });
+    await element.restore("v1:", { data: { rows: new TextEncoder().encode(Array.from({ length: 600_000 }, (_, n) => `user-${n}`).join("\n")) } });
     await element.settled;
   });
   const save = page.locator(".csv").filter({ visible: true });

@@ -102,7 +102,7 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("Rows up to which closed panels are also computed", "src/report.rs", "MANY"),
     ("Rows for which salting all keys is compared", "src/report/plan/options.rs", "MAX_SALTED_ROWS"),
     ("Generated keys for which expected values are shown", "src/report/load/expected.rs", "MAX_KEYS"),
-    ("Bytes in the tab's browser storage", "www/page/kept.js", "MOST"),
+    ("Bytes in the tab's browser storage", "www/page/tab-storage.js", "MAX_BYTES"),
     ("*Undo* steps", "www/state/state.js", "MAX_STEPS"),
 ];
 

@@ -21,7 +21,7 @@ CoPartition.full = null;
 CoPartition.define('my-figure', customElements);
 element.keepBefore(!element.keepsBefore);
 const shared: Promise<string> = element.shareLink();
-const restored: Promise<void> = element.restore(element.link, element.beside);
+const restored: Promise<void> = element.restore(element.link, element.snapshot);
 
 const words: string = element.sentence;
 const together: number = element.report?.alignment.keysTogether ?? 0;
@@ -49,7 +49,11 @@ element.addEventListener('cp-change', ({ detail, target }) => {
   return [link, complete, first, target];
 });
 // They bubble.
-document.addEventListener('cp-pin', ({ detail: { pick, key, text } }) => [pick?.startsWith('key:'), key?.length, text.length]);
+document.addEventListener('cp-pin', ({ detail: { pick, key, text } }) => [
+  pick?.startsWith('key:'),
+  key?.length,
+  text.length,
+]);
 element.addEventListener('cp-ready', () => made.remove());
 element.addEventListener('cp-error', ({ detail }) => detail.error instanceof Error);
 

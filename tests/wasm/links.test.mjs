@@ -5,7 +5,9 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
 import { linkField, valueOf } from "../../www/base/fields.js";
-import { READABLE, fromFragment, givenAway, isPacked, pack, toFragment } from "../../www/base/link.js";
+import { deflateSync } from "node:zlib";
+
+import { READABLE, fromFragment, givenAway, isPacked, linkable, toFragment } from "../../www/base/link.js";
 import { FIRST_ROWS } from "../../www/base/session.js";
 import { Session, choices } from "../engine.mjs";
 
@@ -17,7 +19,7 @@ const report = (link) => {
   session.free();
   return report;
 };
-const packed = async (text) => `v1z:${await pack(new TextEncoder().encode(text))}`;
+const packed = async (text) => `v1z:${deflateSync(text).toString("base64url")}`;
 const at = (value, pointer) => pointer.split("/").slice(1).reduce((part, name) => part[name], value);
 
 /** Checks the facts in a file of `tests/links`, and counts its links and facts. */
@@ -233,4 +235,18 @@ test("the sign before the headline is the tone of the report, for every stored l
     view.free();
     session.free();
   }
+});
+
+test("a link that is pasted into text keeps its last key and its fragment", async () => {
+  const long = `v1:rows=${Array.from({ length: 400 }, (_, n) => `key-${n}`).join(";")}`;
+  const compressed = await Promise.all(Array.from({ length: 600 }, (_, n) => toFragment(`${long};${"x".repeat(n)}`)));
+  const endsInUnderscore = compressed.find((fragment) => fragment.endsWith("_"));
+  const readable = ["Acme%20Inc.", "a_", "a~", "a:", "a:~:b"].map((key) => report(`v1:rows=b;${key}`).link);
+  for (const fragment of ["v1:", endsInUnderscore, ...readable]) {
+    // GitHub drops the punctuation at the end of an autolink, and a browser the fragment directive.
+    const opened = linkable(fragment).replace(/[?!.,:*_~]+$/, "").replace(/:~:.*/, "");
+    const [whole, left] = await Promise.all([fragment, opened].map(async (one) => report((await fromFragment(one)).text)));
+    assert.deepEqual([left.link, left.issues], [whole.link, []]);
+  }
+  assert.deepEqual(report(readable.at(-1)).keys.rows.map(({ key }) => key), ["b", "a:~:b"]);
 });

@@ -27,6 +27,7 @@ const WWW = {
   'co-partition-define': ['co-partition'],
   'co-partition-lazy': ['base', 'ui', 'prose', 'early', 'co-partition', 'co-partition-define'],
   page: [
+    'state',
     'base',
     'ui',
     'panels',

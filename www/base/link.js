@@ -38,6 +38,12 @@ export async function toFragment(text) {
 }
 
 /**
+ * A fragment that survives being pasted into text. GitHub and chat apps take punctuation at the end of a URL for the sentence's.
+ * @param {string} fragment
+ */
+export const linkable = (fragment) => (/[.,:;_~*!?]$/.test(fragment) ? `${fragment}&` : fragment);
+
+/**
  * A link's text from a fragment of either form. Never fails: what could be unpacked before a damage is used, and marked as damaged.
  * @param {string} fragment
  * @returns {Promise<Found>}
@@ -102,7 +108,7 @@ export function givenAway(text, presets) {
 }
 
 /** Compressed bytes in the letters of base64url. @param {Uint8Array} bytes */
-export async function pack(bytes) {
+async function pack(bytes) {
   const { bytes: packed } = await through(new CompressionStream(FORM), bytes, LARGE_PIECE, Infinity);
   let letters = '';
   for (let at = 0; at < packed.length; at += 1 << 13) letters += String.fromCharCode(...packed.subarray(at, at + (1 << 13)));
@@ -113,15 +119,14 @@ export async function pack(bytes) {
  * The bytes again, as far as they can be had, and how it ended. White space that a mail has put in is passed over.
  * @param {string} letters
  * @param {number} most bytes
- * @param {number} [piece]
  */
-export async function unpack(letters, most, piece = PIECE) {
+async function unpack(letters, most) {
   const [clean] = /^[\w-]*/.exec(letters.replace(/\s|%20|%0[ad]/gi, '').replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')) ?? [''];
   // One letter alone at the end is no byte.
   const whole = clean.length % 4 === 1 ? clean.slice(0, -1) : clean;
   const bytes = Uint8Array.from(atob(whole.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
   try {
-    return await through(new DecompressionStream(FORM), bytes, piece, most);
+    return await through(new DecompressionStream(FORM), bytes, PIECE, most);
   } catch {
     return { bytes: new Uint8Array(), end: /** @type {const} */ ('damaged') };
   }

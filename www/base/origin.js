@@ -15,11 +15,13 @@ export const decisive = (report) => [...awaited(report), ...(report.pending ?? [
 export const asAssumed = ({ report, words }, field, value) =>
   isAssumed(report, field) ? words.text('assumed.marked', { value }) : '';
 
+/** Whether the scenario had data that its link lacks. @param {Report} report */
+export const awaitsData = ({ answer, issues }) =>
+  answer.id === 'missing-data' || issues.some(({ code }) => code === 'rows-not-in-link');
+
 /** Whether nothing has been entered or chosen yet. @param {Report} report */
 export const isBlank = (report) => {
-  const [{ settings, keys, observed, answer }, open] = [report, decisive(report)];
+  const [{ settings, keys, observed }, open] = [report, decisive(report)];
   const hasNoTopics = open.includes('a') && (settings.topics === 1 || (settings.join === 'none' && open.includes('b')));
-  return (
-    settings.panel === 'mapping' && hasNoTopics && keys.rows.length === 0 && !observed && answer.id !== 'missing-data'
-  );
+  return settings.panel === 'mapping' && hasNoTopics && keys.rows.length === 0 && !observed && !awaitsData(report);
 };

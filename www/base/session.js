@@ -169,8 +169,6 @@ export class Session {
     this.before.follow(view, this.#view, how(report));
     this.#view = view;
     this.report = report;
-    // Rows that are too many for the link are kept beside it.
-    if (!report.linkComplete && data.rows === null) session.keep();
     const cost = performance.now() - begun;
     if (!isSame) this.#prepared = this.#preparing;
     this.cost = isSame ? Math.min(cost + this.#prepared, this.cost) : cost + this.#prepared;

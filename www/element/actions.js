@@ -59,7 +59,6 @@ export function actionsOf(controller) {
       endEdit(host.shadowRoot?.activeElement ?? null);
     }
     if (undoStep !== 'begun') controller.notice = '';
-    store.secureKeys(session.report, session.view);
     const { example } = store.scenario;
     store.dispatch(undoStep === 'begun' ? { ...action, continues: true } : action);
     undoStep &&= 'begun';

@@ -122,7 +122,7 @@ export class Charts {
       gone: session.preview || (showsOneState && gone >= 1) ? -1 : gone,
       traceless: showsOneState,
       ...(pointer.isOnLastChange && { lastChange: true, gone: 1, traceless: false }),
-      clientIds: store.scenario.clientIds,
+      clientIds: store.scenario.transient.clientIds,
     });
     canvas.toggleAttribute('data-before', hasEarlier);
     // A legend's height can decide which rows fit, so one view's entries only accumulate.

@@ -22,7 +22,7 @@ import { SnippetChoice } from './snippet.js';
 import { Store } from './store.js';
 import { Working } from './working.js';
 
-/** @typedef {import('../state/scenario.js').Beside} Beside */
+/** @typedef {import('./store.js').Rest} Rest */
 /**
  * @typedef {object} Context What a view is built with.
  * @property {import('../base/engine.js').Choices} choices
@@ -143,10 +143,10 @@ export class Controller {
     this.loop.ask(WORK);
   }
 
-  /** @param {string} link @param {Beside | null | Promise<Beside | null>} beside */
-  restore(link, beside) {
+  /** @param {string} link @param {Rest | Promise<Rest>} rest */
+  restore(link, rest) {
     const before = this.store.scenario.link;
-    const restored = this.store.restore(link, beside, () => {
+    const restored = this.store.restore(link, rest, () => {
       this.pointer.release();
       this.evaluator.startOver();
       // A host page may answer each `cp-change` by setting the link that it was given.
@@ -159,6 +159,11 @@ export class Controller {
     });
     this.loop.expect(restored);
     return restored;
+  }
+
+  /** The scenario on the screen, without the edits that are still being evaluated. */
+  get shown() {
+    return this.store.lesson === '' ? this.#shown : this.store.scenario;
   }
 
   /** Goes to a place in a lesson, or closes the lesson. @param {string | null} link @param {string} [field] for `cp-change` */
@@ -348,7 +353,8 @@ export class Controller {
   }
 
   get needsAllWords() {
-    return this.#usesAllWords || needsAllWords(`${this.host.getAttribute('preset')} ${this.store.asked()}`);
+    if (this.#usesAllWords || this.store.scenario.file) return true;
+    return needsAllWords(`${this.host.getAttribute('preset')} ${this.store.asked()}`);
   }
 
   /** Whether painting now would show the ids of messages that are not loaded. */

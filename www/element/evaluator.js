@@ -71,13 +71,13 @@ export class Evaluator {
   /** The full page compares two topics that differ, if there are any. Returns whether the pair has changed. */
   #selectPair() {
     const [store, { report, view }] = [this.#store, this.#session];
-    const { pairing, drafts } = store.scenario;
+    const { pairing, transient } = store.scenario;
+    const { drafts } = transient;
     // A new order would drop what was typed into a topic's field and rejected.
     if (!store.can.keyList || store.preview || !report || !view || drafts.some(([field]) => topicOf(field)))
       return false;
     const order = betterOrder(pairing, report);
     if (!order) return false;
-    store.secureKeys(report, view);
     store.dispatch({ type: 'pair', link: view.rearranged(Uint32Array.from(order)), order });
     this.startOver();
     this.#pastAtPairing = store.state.past;
@@ -165,7 +165,7 @@ export class Evaluator {
     const report = this.#session.evaluate(asked, data, listed, motion, (view) => this.#adjust(view, changed));
     const implied = detect ? this.#session.view?.editsForRecords(detect.side, detect.name) : undefined;
     store.dispatch({ type: 'settle', asked, report, implied, presets: store.presets });
-    store.secureRecords(report, this.#session.view);
+    store.secureData(report, this.#session.view);
     this.#evaluated = detect ? null : store.scenario;
   }
 }

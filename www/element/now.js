@@ -46,7 +46,7 @@ import { ALL_ROWS } from '../base/session.js';
  * @property {boolean} dark
  * @property {Pick | null} held a pinned mark other than a key
  * @property {Pick | null} selection the mark whose keys are listed
- * @property {(field: string) => string | undefined} draft a field's rejected text
+ * @property {(field: string) => string | undefined} draft a field's text, if the link lacks it
  * @property {(field: string) => string} issue what is wrong with a field
  * @property {string} notice a message of the element's own
  * @property {string | null} before the headline of the scenario that is kept for comparison
@@ -75,7 +75,8 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
   if (!report || !view || !words) return null;
   const { language, offers } = session.speech;
   const { panel, topics } = report.settings;
-  const { drafts, issue, clientIds } = store.scenario;
+  const { overflow, issue, transient } = store.scenario;
+  const { drafts, clientIds } = transient;
   const said = store.can.keyList ? view.sayInPage(language, clientIds) : view.say(language);
   const { kind, level, fields, options } = formIn(host);
   const captioned = kind === 'captioned';
@@ -107,7 +108,7 @@ export function nowOf({ host, store, session, evaluator, pointer, charts, notice
     dark: charts.isDark,
     held: pointer.held,
     selection: pointer.selection,
-    draft: (field) => drafts.find(([name]) => name === field)?.[1],
+    draft: (field) => [...drafts, ...overflow].find(([name]) => name === field)?.[1],
     issue: (field) => said.issues.flatMap((one) => (one.field === field ? [one.text] : [])).join(' '),
     before: session.before.view?.sentence(language, panel === 'change' ? 'mapping' : panel) ?? null,
     notice: [issue && words.text(`link.${issue}`), lacksWords && words.text('state.noLanguage'), notice]

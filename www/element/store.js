@@ -1,14 +1,16 @@
 // Holds an element's state, and combines it with the attributes that the host page has set.
 
 import { MAIN_PANELS, capabilitiesOf } from '../base/capabilities.js';
-import { valueOf } from '../base/fields.js';
+import { hasField, valueOf } from '../base/fields.js';
 import { fromFragment, isPacked, readable } from '../base/link.js';
+import { awaitsData } from '../base/origin.js';
+import { hasColumns } from '../base/table.js';
 import { together } from '../state/given.js';
-import { COMMAND, EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
+import { EMPTY, fromLink, linkOf, typedKeys, withFields } from '../state/scenario.js';
 import { INITIAL, active, update } from '../state/state.js';
 import { panelOfPreset } from './preset-panels.js';
 
-/** @typedef {import('../state/scenario.js').Beside} Beside */
+/** @typedef {Partial<import('../state/scenario.js').Snapshot>} Rest What a scenario has besides its link. */
 /** @typedef {import('../state/scenario.js').Field} Field */
 /** @typedef {import('../base/engine.js').Report} Report */
 /** @typedef {import('../base/engine.js').View} View */
@@ -59,25 +61,22 @@ export class Store {
 
   /**
    * Takes a link from outside. A compressed one is taken when it is ready, unless another has come by then.
-   * @param {string} link @param {Beside | null | Promise<Beside | null>} beside @param {() => void} onRestored
+   * @param {string} link @param {Rest | Promise<Rest>} rest @param {() => void} onRestored
    * @returns {Promise<void>}
    */
-  restore(link, beside, onRestored) {
-    const take = (
-      /** @type {import('../base/link.js').Found} */ { text, issue },
-      /** @type {Beside | null} */ beside,
-    ) => {
+  restore(link, rest, onRestored) {
+    const take = (/** @type {import('../base/link.js').Found} */ { text, issue }, /** @type {Rest} */ rest) => {
       this.restoring = null;
-      this.dispatch({ type: 'restore', scenario: { ...fromLink(text, beside), issue } });
+      this.dispatch({ type: 'restore', scenario: { ...fromLink(text), issue, ...rest } });
       onRestored();
     };
-    if (!isPacked(link) && !(beside instanceof Promise)) {
-      take({ text: readable(link), issue: null }, beside);
+    if (!isPacked(link) && !(rest instanceof Promise)) {
+      take({ text: readable(link), issue: null }, rest);
       return Promise.resolve();
     }
     /** @type {Promise<void>} */
-    const restoring = Promise.all([fromFragment(link), beside]).then(([found, beside]) => {
-      if (this.restoring === restoring) take(found, beside);
+    const restoring = Promise.all([fromFragment(link), rest]).then(([found, rest]) => {
+      if (this.restoring === restoring) take(found, rest);
     });
     return (this.restoring = restoring);
   }
@@ -140,36 +139,20 @@ export class Store {
     return new TextDecoder().decode(typedKeys(this.scenario) ?? view?.rows() ?? new Uint8Array());
   }
 
-  /** Copies keys that only the engine has, from a link too long to be written again, into the state. @param {Report | null} report @param {View | null} view */
-  secureKeys(report, view) {
-    const { link, data } = this.scenario;
-    const isPlainList = report?.settings.columns.every((column) => column === '');
-    if (view && report?.link === link && !report.linkComplete && !data.rows && isPlainList)
-      this.dispatch({ type: 'secure', keys: view.rows() });
-  }
-
-  /** The same for sampled records, with their keys. @param {Report} report @param {View | null} view */
-  secureRecords({ linkComplete, evidence, settings }, view) {
-    if (!view || linkComplete || this.scenario.data.rows || !(evidence.a ?? evidence.b)) return;
-    const [a, b = null, ...others] = Array.from(
-      { length: settings.topics },
-      (_, topic) => view.encodedTable(topic) ?? null,
-    );
-    const keys = together([a, b, view.encodedTable() ?? null, ...others]);
+  /**
+   * Copies keys and records that only the engine has, from a link too long to be written again, into the state.
+   * @param {Report} report @param {View | null} view
+   */
+  secureData(report, view) {
+    const { link, linkComplete, evidence, settings } = report;
+    if (!view || linkComplete || this.scenario.data.rows) return;
+    const hasRecords = Boolean(evidence.a ?? evidence.b);
+    const hasKeys = hasField(link, ['data']) && !awaitsData(report);
+    if (!hasRecords && !hasKeys) return;
+    const records = Array.from({ length: settings.topics }, (_, topic) => view.encodedTable(topic) ?? null);
+    const [a, b = null, ...others] = records;
+    const rows = hasRecords || hasColumns(report) ? (view.encodedTable() ?? null) : view.rows();
+    const keys = together([a, b, rows, ...others]);
     if (keys) this.dispatch({ type: 'secure', keys });
-  }
-
-  /** What the link cannot hold; the same bytes as long as the keys are the same. @param {Report} report @param {View | null} view @returns {Beside | null} */
-  beside(report, view) {
-    this.secureKeys(report, view);
-    const { data, drafts, fileName } = this.scenario;
-    const rows = report.linkComplete ? null : data.rows;
-    const isOmitted = (/** @type {string} */ field) =>
-      report.issues.some((issue) => issue.field === field && issue.code === 'not-in-link');
-    /** The report has the command without its values. @type {Beside['texts']} */
-    const texts = drafts
-      .filter(([field]) => isOmitted(field))
-      .map(([field, text]) => [field, field === COMMAND ? report.redis.command.text : text]);
-    return rows === null && texts.length === 0 && !fileName ? null : { rows, texts, ...(fileName && { fileName }) };
   }
 }

@@ -21,17 +21,18 @@ function open(actions, panel) {
   if (!actions.hasPanelAttribute()) actions.edit('panel', panel);
 }
 
-/** @param {Read} next @returns {import('../state/decide.js').Input} */
+/** @param {Read} next @returns {import('../state/decide.js').Input & {file: import('../state/scenario.js').Source}} */
 function classified({ name, isRedis, extra, shape: { columns, header, proposal }, table }) {
   const counted = columns[0].name.startsWith('v1:') ? columns[0].name : '';
   const isWeighted = typeof proposal.weight === 'number';
   const facts = {
     isFile: name !== '',
-    fileName: name,
+    file: { name, column: columns[proposal.columns[0]].name, notes: table.notes, warnings: table.warnings },
     isScan: isRedis,
     isAsTyped: isRedis,
     isLong: table.rowsRead > FEW,
-    hasTraffic: table.rowsRead > table.distinct,
+    // Another candidate may repeat.
+    hasTraffic: table.rowsRead > table.distinct || table.candidates.length > 0,
     format: table.keyFormat,
   };
   if (table.seen || counted) return { ...facts, kind: 'records', counted };
@@ -69,8 +70,12 @@ const take = (actions, next, input, earlier) =>
     return joined;
   });
 
-/** Applies pasted text as typed lines. @param {Actions} actions @param {Read} next @param {string} text */
-export function applyLines(actions, next, text) {
+/**
+ * Applies pasted text as typed lines.
+ * @param {Actions} actions @param {Read} next @param {string} text
+ * @param {Pick<Read['table'], 'notes' | 'warnings'>} diagnostics those that hold for these lines
+ */
+export function applyLines(actions, next, text, { notes, warnings }) {
   const [lines, hadRejected] = [linesOf(text), hasRejected(actions)];
   const facts = classified(next);
   const isWeighted = facts.isWeighted && /[,\t]/.test(text);
@@ -79,6 +84,7 @@ export function applyLines(actions, next, text) {
   const input = {
     ...facts,
     kind: /** @type {const} */ ('list'),
+    file: { ...facts.file, notes, warnings },
     isWeighted,
     hasTraffic: hasTraffic(lines),
     isAsTyped,
@@ -105,9 +111,11 @@ export function applyLines(actions, next, text) {
 /** @param {Actions} actions @param {Read} next @param {Uint8Array} bytes its table, with the candidates that are counted @param {boolean} hasCandidates */
 export function applyTable(actions, next, bytes, hasCandidates) {
   const { shape, joined: earlier, hadRejected = hasRejected(actions) } = next;
-  const [place] = shape.proposal.columns;
-  // A topic without a key column uses the first.
-  const key = next.extra?.some((other) => other < place) ? shape.columns[place].name || String(place + 1) : '';
+  const [place, second] = shape.proposal.columns;
+  // A topic without a key column uses the first. A chosen one is named, so that a link without its data asks for the same.
+  const isChosen = next.options.key !== undefined && second === undefined;
+  const isNamed = isChosen || next.extra?.some((other) => other < place);
+  const key = isNamed ? shape.columns[place].name || String(place + 1) : '';
   const [previous, isOwn, isReread] = [actions.current().report, !actions.isExample(), next.key !== undefined];
   const column = key === next.key && !hasCandidates ? null : key;
   const asked = isReread ? (earlier ? 'add' : 'replace') : next.asked;

@@ -1,6 +1,7 @@
 // Reads the source of an import. Nothing here changes the scenario.
 
 import { fieldsOf, valueOf } from '../base/fields.js';
+import { awaitsData } from '../base/origin.js';
 import { placeOf } from './columns.js';
 import { MAX_COLUMNS } from './import.js';
 
@@ -37,8 +38,7 @@ export async function unrecognisedOf(blob, { value: message, clients, hasSecret 
  * @param {DataReader} reader @param {Import} next @param {Report | null} report @param {AbortSignal} signal
  */
 export async function takeAwaitedKey(reader, next, report, signal) {
-  const waits = report?.answer.id === 'missing-data' || report?.issues.some(({ code }) => code === 'rows-not-in-link');
-  const key = report && waits && valueOf(report.link, 'a.key');
+  const key = report && awaitsData(report) && valueOf(report.link, 'a.key');
   if (key && placeOf(await reader.look(next.blob, next.options, signal), key) >= 0) next.options.key = key;
 }
 

@@ -5,26 +5,13 @@ import { button } from '../ui/button.js';
 import { el, patch, setAttribute } from '../ui/dom.js';
 import { plain } from '../ui/said.js';
 import { placeOf } from './columns.js';
+import { firstWarning, noteText, notesLine, warningLine, warningValues } from './diagnostics.js';
 import { Importer } from './importer.js';
 import { UnrecognisedView } from './unrecognised-view.js';
 
 /** @typedef {import('../base/words.js').Words} Words */
 /** @typedef {import('../element/now.js').Now} Now */
 /** @typedef {import('./import.js').Import} Import */
-
-/** This many line numbers are listed per diagnostic. */
-const LISTED_LINES = 5;
-
-/** A diagnostic with its first line numbers. @param {import('./read.js').Note} note @param {Words} words */
-function noteText({ code, count, lines }, words) {
-  const text = words.text(`unread.${code}`, { n: count }, count);
-  if (lines.length === 0 || code.startsWith('file-')) return text;
-  const listed = lines
-    .slice(0, LISTED_LINES)
-    .map((line) => words.number(line))
-    .join(', ');
-  return `${text} ${words.text(count > LISTED_LINES ? 'data.linesMore' : 'data.lines', { lines: listed }, count)}`;
-}
 
 /** Why nothing was imported; empty if something was. @param {Import} current @param {Words} words */
 function failureText({ failure, table }, words) {
@@ -35,21 +22,18 @@ function failureText({ failure, table }, words) {
     : words.text('data.nothing');
 }
 
-/** @param {import('./read.js').Warning} warning @param {Words} words */
-function warningLine({ kind, subject, count, alternative, confirm }, words) {
-  const values = { subject, n: count, other: Object.values(alternative[0] ?? {})[0] ?? '' };
+/** The ways to settle a warning. @param {import('./read.js').Warning} warning @param {Words} words */
+function warningButtons(warning, words) {
+  const [{ kind, alternative, confirm }, values] = [warning, warningValues(warning)];
   const choice = (/** @type {object[]} */ settings, /** @type {string} */ id) =>
     settings.length > 0
       ? [button('reread', words.text(id, values), { value: JSON.stringify(Object.assign({}, ...settings)) })]
       : [];
-  return el(
-    'p',
-    { 'data-warning': kind },
-    el('span', {}, words.text(`warning.${kind}`, values, count)),
+  return [
     ...choice(alternative, `warning.${kind}.action`),
     ...choice(confirm, 'warning.keep'),
     ...(alternative.length === 0 ? [button('review', words.text('import.review'))] : []),
-  );
+  ];
 }
 
 /** The warning about a workbook's other sheets. It never displaces the reader's own. @param {Import} current @param {Words} words */
@@ -74,14 +58,6 @@ const redisOffer = (words) =>
 /** @param {Words} words */
 const addOffer = (words) =>
   el('p', {}, el('span', {}, words.text('page.replaced')), button('add-instead', words.text('import.addInstead')));
-
-/** The diagnostics of the rows that were read, in one paragraph. @param {Import} current @param {Words} words */
-function notesLine({ table }, words) {
-  // If no row was read, the first is the failure.
-  const notes = table?.notes.slice(table.rowsRead === 0 ? 1 : 0) ?? [];
-  const items = notes.flatMap((note) => [el('span', { 'data-code': note.code }, noteText(note, words)), ' ']);
-  return notes.length > 0 ? [el('p', { class: 'unread' }, ...items)] : [];
-}
 
 /** @param {Import} current @param {string} text @param {Words} words */
 const failureLine = ({ shape }, text, words) =>
@@ -124,7 +100,20 @@ function changedKey({ shape, extra }, key) {
   return places.map((place) => ({ place, name: shape.columns[place].name }));
 }
 
+/**
+ * The number of keys that the file has, if it is known. Under a salt, the report counts buckets instead.
+ * @param {Import} current @param {Now} now
+ */
+function keysInFile(current, { state, report: { keys, settings } }) {
+  if (!keys.byRow && settings.a.salt < 2) return keys.distinct;
+  const isKeyAsRead = settings.candidates
+    ? state.scenario.file?.column === settings.columns[0]
+    : !current.extra?.length;
+  return isKeyAsRead ? current.table?.distinct : undefined;
+}
+
 export class ImportStatus {
+  #imports;
   #actions;
   #signal;
   /** @type {Now | null} */
@@ -134,6 +123,7 @@ export class ImportStatus {
 
   /** @param {import('./imports.js').Imports} imports has the elements to fill @param {import('./importer.js').Actions} actions @param {AbortSignal} signal */
   constructor(imports, actions, signal) {
+    this.#imports = imports;
     this.#actions = actions;
     this.#signal = signal;
     this.summary = imports.summary;
@@ -205,7 +195,8 @@ export class ImportStatus {
     if (current?.unrecognised) this.review.hidden = true;
     if (!current || !now) {
       this.summary.hidden = this.review.hidden = true;
-      for (const part of [this.summary, this.source, this.warnings]) patch(part, []);
+      patch(this.summary, []);
+      this.#imports.showEarlier();
       return;
     }
     const [{ table }, { report, words }] = [current, now];
@@ -213,11 +204,7 @@ export class ImportStatus {
     const failure = failureText(current, words);
     const key = changedKey(current, report.settings[report.load.of].key);
     const reading = table && key ? JSON.stringify({ ...JSON.parse(table.reading), key }) : table?.reading;
-    // Only the first notice is shown. The cards of Load already ask which column is the key.
-    const isKeySettled = key !== null || report.load.candidates !== undefined;
-    // The notes name the rejected rows.
-    const said = [isKeySettled && 'key-column', table?.notes.length && 'rejected'];
-    const warning = table?.warnings.find(({ kind }) => !said.includes(kind));
+    const warning = table && firstWarning(table, key !== null || report.load.candidates !== undefined);
     const line = progress
       ? words.text('data.reading', { n: progress.rows })
       : plain((reading && this.#actions.read(reading)?.line) || []);
@@ -233,21 +220,24 @@ export class ImportStatus {
       ...failed(),
       ...(current.replacement ? [addOffer(words)] : []),
       ...sheets(),
-      ...notesLine(current, words),
+      // If no row was read, the first note is the failure.
+      ...notesLine(table?.notes.slice(table.rowsRead === 0 ? 1 : 0) ?? [], words),
       ...(current.mayBeRedis && !progress ? [redisOffer(words)] : []),
-      ...(warning ? [warningLine(warning, words)] : []),
+      ...(warning ? [warningLine(warning, words, warningButtons(warning, words))] : []),
       ...(table?.seen && !current.topic ? [topicQuestion(current, now)] : []),
     ]);
     if (!this.review.hidden) this.#view?.update({ ...now, current, name, line });
   }
 
   /** @param {Import} current @param {string} name @param {string} line how the file was read @param {Now} now */
-  #sourceParts({ shape, table, joined }, name, line, { report: { keys }, words }) {
+  #sourceParts(current, name, line, now) {
+    const [{ shape, table, joined }, { words }] = [current, now];
     const isRead = Boolean(shape && table?.rowsRead);
     const status = el('span', { class: 'said hidden', role: 'status' }, isRead ? line : '');
     if (!isRead) return [status];
     const title = `${words.text('import.review')}. ${line}`;
-    const count = joined?.length ? '' : words.text('import.keys', { n: keys.distinct }, keys.distinct);
+    const n = joined?.length ? undefined : keysInFile(current, now);
+    const count = n === undefined ? '' : words.text('import.keys', { n }, n);
     return [
       status,
       button('review', name, { class: 'link under', title }),

@@ -162,18 +162,19 @@ export class Importer {
       const isPlain = isText && !isDamaged && !table.seen && !table.keyFormat && found.extracted === undefined;
       const isOverruled = isPlain && overrulesReader(text, shape, table);
       if (!isOverruled && !(isPlain && isTyped(text, shape, table))) return this.#apply(read, signal);
-      applyLines(this.#actions, read, text);
       const guess = isOverruled && overruledGuess(table);
-      if (guess) {
-        // The reader's columns are not what the page shows, so they get no review.
-        Object.assign(next, { shape: undefined, table: { ...table, notes: [], warnings: [guess] } });
-        return;
-      }
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed =
         (isOverruled && table.warnings.length + table.notes.length > 0) ||
         table.rowsUnread > 0 ||
         (shape.form === 'lines' && /[,\t]/.test(text));
+      const diagnostics = guess || isMixed ? { notes: [], warnings: guess ? [guess] : [] } : table;
+      applyLines(this.#actions, read, text, diagnostics);
+      if (guess) {
+        // The reader's columns are not what the page shows, so they get no review.
+        Object.assign(next, { shape: undefined, table: { ...table, ...diagnostics } });
+        return;
+      }
       if (!isMixed && !(into && table.warnings.length === 0 && !next.mayBeRedis)) return;
       this.#import = next.replacement ? Object.assign(next, { shape: undefined, table: undefined }) : null;
     });

@@ -3,6 +3,7 @@
 import { fromFragment } from '../base/link.js';
 import { siteOf } from '../share/address.js';
 import { el, patch } from '../ui/dom.js';
+import { firstWarning, notesLine, warningLine } from './diagnostics.js';
 import { mayBeFigure, pastedFigure, textOf } from './pasted-figure.js';
 import { DataReader } from './reader.js';
 import { areKeys } from './typed.js';
@@ -131,11 +132,21 @@ export class Imports {
   /** @param {import('../element/now.js').Now} now */
   update(now) {
     this.#now = now;
-    this.#status?.update(now);
-    // After a reload or an undo, the file's bytes are gone.
-    const { fileName } = now.state.scenario;
-    if (this.importer?.current) return;
-    const text = fileName && now.words.text('page.reopenFile', { name: fileName });
+    if (this.#status) this.#status.update(now);
+    else if (this.summary.hidden) this.showEarlier();
+  }
+
+  /** After a reload or an undo, the file's bytes are gone, but the scenario has its name and diagnostics. */
+  showEarlier() {
+    if (!this.#now) return;
+    const { state, report, words } = this.#now;
+    const file = state.scenario.file ?? { name: '', column: '', notes: [], warnings: [] };
+    const text = file.name && words.text('page.reopenFile', { name: file.name });
     patch(this.source, text ? [el('span', { class: 'earlier-file', title: text }, text)] : []);
+    const warning = firstWarning(
+      file,
+      report.load.candidates !== undefined || file.column !== report.settings.columns[0],
+    );
+    patch(this.warnings, [...notesLine(file.notes, words), ...(warning ? [warningLine(warning, words)] : [])]);
   }
 }

@@ -2,7 +2,7 @@
 
 import { capabilitiesOf } from '../base/capabilities.js';
 import { valueOf } from '../base/fields.js';
-import { toFragment } from '../base/link.js';
+import { linkable, toFragment } from '../base/link.js';
 import { setSlideScale } from '../base/pixel-ratio.js';
 import { isRoom } from '../share/address.js';
 import { CHOICES_STYLE } from '../ui/choices.js';
@@ -149,7 +149,7 @@ export class Lesson {
   /** The address of a place, without a room's join key. @param {Partial<Place>} to */
   async address(to) {
     const link = linkOf({ ...placeIn('v1:'), ...to }, 'v1:', this.#context.store.asked());
-    return `${publicAddress(false) ?? location.href.replace(/[?#].*/s, '')}#${await toFragment(link)}`;
+    return `${publicAddress(false) ?? location.href.replace(/[?#].*/s, '')}#${linkable(await toFragment(link))}`;
   }
 
   /** Loads and renders the link's place. */

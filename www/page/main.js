@@ -26,12 +26,12 @@ choices().catch(() => {});
 const room = document.querySelector('meta[name="copartition-room"]') && import('../room/room.js').catch(() => null);
 
 /** @type {import('./address.js').Shown} */
-let inAddress = { length: 0, beside: false, kept: true };
+let inAddress = { length: 0, isPartial: false, isStored: true };
 
 /** The messages of the Share menu about the link and the address bar. */
 const linkNotes = () => [
   ...(inAddress.length > READABLE ? ['page.longLink'] : []),
-  ...(inAddress.beside ? [inAddress.kept ? 'page.kept' : 'page.lost'] : []),
+  ...(inAddress.isPartial ? [inAddress.isStored ? 'page.kept' : 'page.lost'] : []),
 ];
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */

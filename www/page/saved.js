@@ -4,12 +4,12 @@ import { fromBase64 } from '../base/files.js';
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
-/** `null` if the keys are in the link. @returns {Promise<import('../state/scenario.js').Beside | null>} */
+/** Empty if the keys are in the link. @returns {Promise<import('../element/store.js').Rest>} */
 export async function savedKeys() {
   if (document.readyState === 'loading')
     await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
   const blocks = [...document.querySelectorAll('template[data-keys]')];
-  if (blocks.length === 0) return null;
+  if (blocks.length === 0) return {};
   const packed = new ReadableStream({
     async pull(stream) {
       await nextTask();
@@ -22,5 +22,5 @@ export async function savedKeys() {
   const rows = new Uint8Array(await table.arrayBuffer());
   // Joining the parts and handing them to the engine each take a while.
   await nextTask();
-  return { rows, texts: [] };
+  return { data: { rows } };
 }

@@ -20,7 +20,7 @@ export function showPosition(element, position, hasEffect) {
 function lineOf({ isCommand, ofList: { position }, typedTags: n }, { report, words, state }) {
   if (isCommand) {
     const id = report.keys.distinct > 0 && !report.settings.exampleKeys ? 'page.tags.onlyCommand' : 'page.tags.migrate';
-    return state.scenario.untaggedCommand ? words.text(id) : '';
+    return state.scenario.transient.untaggedCommand ? words.text(id) : '';
   }
   if (position === 'half') return words.text('page.tags.some', { n, m: report.redis.pairs }, n);
   return position === 'off' && report.redis.tagging?.renamed ? words.text('page.tags.stripped') : '';
@@ -82,7 +82,7 @@ export class RedisSwitch {
     const position = isCommand ? (untagged ? 'on' : 'off') : (ofList?.position ?? 'off');
     const reason = note || (target ? lineOf(target, now) : '');
     this.#command = now.draft(COMMAND) ?? report.redis.command.text;
-    this.#beforeTags = now.state.scenario.untaggedCommand;
+    this.#beforeTags = now.state.scenario.transient.untaggedCommand;
     this.#tags.hidden = !tagSwitch(report).hasEffect && !isCommand;
     this.#note.hidden = reason === '';
     this.#link.hidden = !transaction;

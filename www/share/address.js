@@ -1,6 +1,7 @@
 // Where a scenario can be opened, and the code that puts it on another page.
 
 import { splitLink } from '../base/fields.js';
+import { linkable } from '../base/link.js';
 
 /** What an attribute may not hold as it is; site generators read braces as templates. @type {Record<string, string>} */
 const ENTITIES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '{': '&#123;' };
@@ -40,7 +41,7 @@ export const shortAddress = (site) => site.replace(/^https?:\/\//, '').replace(/
  * The full page with a scenario.
  * @param {string | null} full its address, if that is known @param {string} link @param {string} here the address of this page
  */
-export const pageAddress = (full, link, here) => `${(full ?? here).replace(/#.*/s, '').replace(/^(https?:.*\/)index\.html$/, '$1')}#${link}`;
+export const pageAddress = (full, link, here) => `${(full ?? here).replace(/#.*/s, '').replace(/^(https?:.*\/)index\.html$/, '$1')}#${linkable(link)}`;
 
 /**
  * The page of a preset, where this site has one for each: chats make a card of it, and never see what stands behind a `#`.

@@ -14,7 +14,7 @@ export function exported(now, stage) {
   const fix = preview && !preview.isBefore ? preview : null;
   const lead = fix ? plain(fix.sentence.lead) : now.lead;
   // The explanation may name pasted client ids, and imported keys that an image does not show.
-  const isPrivate = Boolean(state.scenario.clientIds) || importedIn(report.link).length > 0;
+  const isPrivate = Boolean(state.scenario.transient.clientIds) || importedIn(report.link).length > 0;
   const whole = () => stage.whole(fix && state.overlay?.kind === 'preview' ? state.overlay.fields : []);
   return {
     lead,

@@ -64,12 +64,12 @@ export function withInput(scenario, { input, decision, keys, few = [] }) {
   if (keys) next = scenarios.withKeys(next, keys);
   next = effect.startsWith('replace') ? withoutStripping(next) : withTypedBraces(next, bytes ?? line);
   // The switch now renames the scan, and with it the command.
-  if (input.isScan && next.untaggedCommand) {
-    const asTyped = scenarios.edited(next, scenarios.COMMAND, next.untaggedCommand);
-    next = { ...withFields(asTyped, [['redis.tags', 'on']]), untaggedCommand: undefined };
+  if (input.isScan && next.transient.untaggedCommand) {
+    const asTyped = scenarios.edited(next, scenarios.COMMAND, next.transient.untaggedCommand);
+    next = scenarios.withTransient(withFields(asTyped, [['redis.tags', 'on']]), { untaggedCommand: undefined });
   }
   next = { ...next, source: isFile ? 'file' : effect.startsWith('replace') ? 'typed' : scenario.source };
-  if (input.fileName) next = { ...next, fileName: input.fileName };
+  if (input.file) next = { ...next, file: input.file };
   if (kind === 'key') next = { ...next, typed: [line, ...next.typed] };
   if (pins) next = withLinkText(scenarios.rewound(next), linkField('pin', key ?? ''));
   if (reading) next = withFields(next, [[READING, reading]]);

@@ -44,7 +44,7 @@ function edit(scenario, { field, text, place, untagged }) {
   if (field === 'story' || field === 'pin') return scenarios.edited(rewound(scenario), field, text);
   const held = place && !NAVIGATION.includes(field) ? scenarios.withLinkText(scenario, place) : scenario;
   const next = marked(scenarios.edited(held, field, text), [field]);
-  return field === scenarios.COMMAND ? { ...next, untaggedCommand: untagged } : next;
+  return field === scenarios.COMMAND ? scenarios.withTransient(next, { untaggedCommand: untagged }) : next;
 }
 
 /** The same for fields in link syntax. @param {Scenario} scenario @param {Extract<Change, {type: 'append'}>} change */
@@ -102,11 +102,9 @@ export function changed(scenario, change) {
         owned(scenario, { topics: 'none', settings: 'none' }),
         change.isTyped ? undefined : 'output',
       );
-      return {
-        ...scenarios.withLinkText(change.isCommand ? own : withoutSalts(own), change.text),
-        pairing: 'open',
-        clientIds: (scenario.clientIds ?? '') + (change.clientIds ?? ''),
-      };
+      const next = scenarios.withLinkText(change.isCommand ? own : withoutSalts(own), change.text);
+      const clientIds = (scenario.transient.clientIds ?? '') + (change.clientIds ?? '');
+      return { ...scenarios.withTransient(next, { clientIds }), pairing: 'open' };
     }
     case 'records': {
       const { topic: side, records, name } = change;

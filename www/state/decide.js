@@ -20,7 +20,7 @@ import { linkOf } from './scenario.js';
  * @property {boolean} [isWeighted] whether it has a column of weights, or shares
  * @property {boolean} [hasTraffic] whether a key has a weight of its own, or repeats
  * @property {boolean} [isFile]
- * @property {string} [fileName]
+ * @property {import('./scenario.js').Source} [file]
  * @property {boolean} [isImported] whether it is anything but typed lines or a short, plain list
  * @property {boolean} [isLong] whether a list has more lines than anyone would type
  * @property {boolean} [isScan] whether the keys are complete Redis keys

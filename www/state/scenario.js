@@ -24,10 +24,17 @@ import { settledPairing } from './pairing.js';
 /** @typedef {{id: string, link: string}} Preset */
 /** @typedef {{rows: Uint8Array | null, recording?: Uint8Array}} Data keys, records and Redis commands from outside the link; the engine parses each such object once */
 /**
- * @typedef {object} Beside The part of a scenario that does not fit in its link.
- * @property {Uint8Array | null} rows
- * @property {Field[]} texts
- * @property {string} [fileName]
+ * @typedef {object} Transient The part of a scenario that is never stored, because it may hold secrets.
+ * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
+ * @property {string} [clientIds] those of pasted consumers, which no link or export has
+ * @property {string} [untaggedCommand] the Redis command before the hash-tag switch rewrote it
+ */
+/**
+ * @typedef {object} Source What outlasts the file or paste that the keys were read from.
+ * @property {string} name empty for a paste
+ * @property {string} column the one that was read as the key
+ * @property {import('../keys/read.js').Note[]} notes
+ * @property {import('../keys/read.js').Warning[]} warnings
  */
 /**
  * @typedef {object} Evaluation The engine's answer for a scenario.
@@ -56,13 +63,12 @@ import { settledPairing } from './pairing.js';
 /**
  * @typedef {object} Scenario
  * @property {string} link canonical once the engine has read it
- * @property {Field[]} drafts edits that the engine has not read yet, or has rejected or redacted
+ * @property {Field[]} overflow settings that are too long for the link
  * @property {Data} data
- * @property {string} [clientIds] those of pasted consumers, which no link or export has
- * @property {string} [untaggedCommand] the Redis command before the hash-tag switch rewrote it
+ * @property {Transient} transient
  * @property {string[]} typed the lines that the user entered one by one, newest first
  * @property {'link' | 'typed' | 'file'} source where the keys came from; a paste counts as typed, and an edited file as a link
- * @property {string} [fileName] the file that the keys were read from, until they are edited
+ * @property {Source | null} file until the keys are edited
  * @property {string} statedFormat the key format that binary keys set, and that goes with them
  * @property {boolean} hasImpliedMeasure whether weighted keys have set `by`
  * @property {string[]} edited the fields that the user has set
@@ -70,9 +76,10 @@ import { settledPairing } from './pairing.js';
  * @property {Example | null | undefined} example `null` in the user's own scenario; `undefined` until the engine has read the link
  * @property {{side: 'a' | 'b', name: string} | null} detect the settings still to be taken from new records
  * @property {import('./pairing.js').Pairing} pairing
- * @property {import('../base/link.js').Found['issue']} issue what was wrong with the link's compressed form
+ * @property {import('../base/link.js').Found['issue'] | 'notStored'} issue what was wrong with the link's compressed form, or with storage
  * @property {Figure | null} figure
  */
+/** @typedef {Omit<Scenario, 'transient'>} Snapshot A scenario as it may be stored. */
 
 export const EMPTY = 'v1:';
 /** Preferences, which outlive a scenario. */
@@ -86,14 +93,15 @@ export const REDACT = 'redis.redact';
 /** The counts that an own scenario can leave open. */
 const COUNT = /^(a|b|t\d+|members|masters)$/;
 
-/** @param {string} link @param {Beside | null} [beside] @returns {Scenario} */
-export const fromLink = (link, beside = null) => ({
+/** @param {string} link @returns {Scenario} */
+export const fromLink = (link) => ({
   link: link || EMPTY,
-  drafts: beside?.texts ?? [],
-  data: { rows: beside?.rows ?? null },
+  overflow: [],
+  data: { rows: null },
+  transient: { drafts: [] },
   typed: [],
   source: 'link',
-  ...(beside?.fileName && { fileName: beside.fileName }),
+  file: null,
   statedFormat: '',
   hasImpliedMeasure: false,
   edited: [],
@@ -109,20 +117,32 @@ export const fromLink = (link, beside = null) => ({
 const encoded = (fields) => fields.map(([field, text]) => linkField(field, text));
 
 /** The link with every edit. @param {Scenario} scenario @param {Field[]} [overrides] hold over the link, but not over edits */
-export const linkOf = ({ link, drafts }, overrides = []) => [link, ...encoded([...overrides, ...drafts])].join('&');
+export const linkOf = ({ link, overflow, transient }, overrides = []) =>
+  [link, ...encoded([...overflow, ...overrides, ...transient.drafts])].join('&');
+
+/** @param {Scenario} scenario @returns {Snapshot} */
+export const snapshotOf = ({ transient: _transient, ...snapshot }) => snapshot;
+
+/** @param {Scenario} scenario @param {Partial<Transient>} changes @returns {Scenario} */
+export const withTransient = (scenario, changes) => ({ ...scenario, transient: { ...scenario.transient, ...changes } });
+
+/** Drops the values that are not in the link. @param {Scenario} scenario @param {(field: string) => boolean} isDropped @returns {Scenario} */
+function withoutEdits(scenario, isDropped) {
+  const stays = (/** @type {Field} */ [field]) => !isDropped(field);
+  const drafts = scenario.transient.drafts.filter(stays);
+  return { ...withTransient(scenario, { drafts }), overflow: scenario.overflow.filter(stays) };
+}
 
 /** Sets fields, in this order and after all earlier ones. @param {Scenario} scenario @param {Field[]} fields @returns {Scenario} */
-export const withFields = (scenario, fields) => ({
-  ...scenario,
-  drafts: [...scenario.drafts.filter(([field]) => !fields.some(([other]) => other === field)), ...fields],
-  issue: null,
-});
+export function withFields(scenario, fields) {
+  const earlier = scenario.transient.drafts.filter(([field]) => !fields.some(([other]) => other === field));
+  return { ...withTransient(scenario, { drafts: [...earlier, ...fields] }), issue: null };
+}
 
 /** @param {Scenario} scenario @param {string[]} fields @returns {Scenario} */
 export const without = (scenario, fields) => ({
-  ...scenario,
+  ...withoutEdits(scenario, (field) => fields.includes(field)),
   link: withoutFields(scenario.link, fields),
-  drafts: scenario.drafts.filter(([field]) => !fields.includes(field)),
 });
 
 /** Lets a replay choose its own step again: the pinned key's lookup, or the first miss. @param {Scenario} scenario */
@@ -131,8 +151,7 @@ export const rewound = (scenario) => without(scenario, [STEP]);
 /** Appends fields that are already encoded. @param {Scenario} scenario @param {string} text @returns {Scenario} */
 export function withLinkText(scenario, text) {
   const names = fieldNames(text);
-  const drafts = scenario.drafts.filter(([field]) => !names.includes(field));
-  return { ...scenario, link: `${scenario.link}&${text}`, drafts };
+  return { ...withoutEdits(scenario, (field) => names.includes(field)), link: `${scenario.link}&${text}` };
 }
 
 /** Gives a scenario the language and theme of another. @param {Scenario} scenario @param {Scenario} source @returns {Scenario} */
@@ -140,17 +159,16 @@ export function withPreferencesOf(scenario, source) {
   const [own, wanted] = [scenario, source].map((one) => PREFERENCES.map((field) => valueOf(linkOf(one), field)));
   if (own.join() === wanted.join()) return scenario;
   const fields = PREFERENCES.flatMap((field, index) => (wanted[index] ? [linkField(field, wanted[index])] : []));
-  const { link, drafts } = without(scenario, PREFERENCES);
-  return { ...scenario, link: [link, ...fields].join('&'), drafts };
+  const rest = without(scenario, PREFERENCES);
+  return { ...rest, link: [rest.link, ...fields].join('&') };
 }
 
 /** Sets a field as the user does. Clearing a count of an own scenario makes it missing again. @param {Scenario} scenario @param {string} field @param {string} text */
 export function edited(scenario, field, text) {
   const link = linkOf(scenario);
   if (text === '' && COUNT.test(field) && valueOf(link, 'origin') === 'own') {
-    const drafts = scenario.drafts.filter(([other]) => other !== field);
-    const assumed = listOf(link, 'assumed');
-    return withFields({ ...scenario, drafts }, [['assumed', [...assumed, field].join(',')]]);
+    const rest = withoutEdits(scenario, (other) => other === field);
+    return withFields(rest, [['assumed', [...listOf(link, 'assumed'), field].join(',')]]);
   }
   if (field === COMMAND)
     return withFields(scenario, [
@@ -169,8 +187,7 @@ export function withKeys(scenario, keys) {
   const [a, b, , ...others] = partsOf(scenario.data.rows);
   const rows = together([a, b, typeof keys === 'string' ? bytesOf(keys) : keys, ...others]);
   const source = scenario.source === 'file' ? 'link' : scenario.source;
-  const next = { ...scenario, data: { ...scenario.data, rows }, source, issue: null };
-  delete next.fileName;
+  const next = { ...scenario, data: { ...scenario.data, rows }, source, file: null, issue: null };
   return valueOf(linkOf(scenario), 'workload') === '' ? next : withFields(next, [['workload', '']]);
 }
 
@@ -220,12 +237,11 @@ export function rearranged(scenario, link, order) {
   const { example } = scenario;
   const moved = (/** @type {string[]} */ fields) => fields.flatMap((field) => renamed(field, order));
   return {
-    ...scenario,
+    ...withoutEdits(scenario, (field) => topicOf(field) !== ''),
     link,
     edited: moved(scenario.edited),
     example: example && { ...example, linked: moved(example.linked) },
     data: records.some(Boolean) ? { rows: together([a, b, rows, ...rest]) } : scenario.data,
-    drafts: scenario.drafts.filter(([field]) => topicOf(field) === ''),
   };
 }
 
@@ -254,15 +270,18 @@ function exampleOf({ link, settings }, presets) {
  * @returns {Scenario}
  */
 export function settled(scenario, { asked, report, implied = [], presets }) {
-  const drafts = new Map(scenario.drafts.filter(([field]) => report.issues.some((issue) => issue.field === field)));
-  for (const { field, code } of report.issues)
-    if (code === 'not-in-link' && !drafts.has(field)) drafts.set(field, valueOf(asked, field));
+  const hasIssue = (/** @type {Field} */ [field]) => report.issues.some((issue) => issue.field === field);
+  const drafts = new Map(scenario.transient.drafts.filter(hasIssue));
+  /** @type {Field[]} */
+  const overflow = report.issues
+    .filter(({ code }) => code === 'not-in-link')
+    .map(({ field }) => [field, field === COMMAND ? report.redis.command.text : report.settings.layout]);
   // The link has the command without its values. The box keeps them, in memory only.
   const command = valueOf(asked, COMMAND);
   if (hasField(asked, [REDACT]) && command !== report.redis.command.text) drafts.set(COMMAND, command).set(REDACT, '');
   const example = scenario.example === undefined ? exampleOf(report, presets) : scenario.example;
   const pairing = settledPairing(scenario.pairing, report);
-  const next = { ...scenario, link: report.link, drafts: [...drafts], example, pairing };
+  const next = { ...withTransient(scenario, { drafts: [...drafts] }), link: report.link, overflow, example, pairing };
   if (!scenario.detect) return next;
   /** @type {Field[]} */
   const fields = implied.flatMap((field, index) => (index % 2 ? [] : [[field, implied[index + 1]]]));

@@ -67,8 +67,8 @@ export const INITIAL = { scenario: fromLink(EMPTY), overlay: null, starts: 0, pa
 /** The scenario whose link the element reports: a lesson's while one is open, and never a preview's. @param {State} state */
 export const active = ({ scenario, overlay }) => (overlay?.kind === 'lesson' ? overlay.scenario : scenario);
 
-/** @param {Scenario[]} past */
-function trimmed(past) {
+/** The end of a history that may stay in memory. @template {Pick<Scenario, 'data'>} T @param {T[]} past */
+export function trimmed(past) {
   const large = [...new Set(past.map(({ data }) => data).filter(({ rows }) => (rows?.length ?? 0) > LARGE))];
   const oldest = large.length > MAX_KEY_LISTS ? past.findIndex(({ data }) => data === large.at(-MAX_KEY_LISTS)) : 0;
   return past.slice(oldest).slice(-MAX_STEPS);
@@ -128,7 +128,7 @@ export function update(state, action) {
     case 'mark':
       return { ...state, scenario: withNewData(scenario, action.kind) };
     case 'secure':
-      return { ...state, scenario: { ...scenario, data: { rows: action.keys } } };
+      return { ...state, scenario: { ...scenario, data: { ...scenario.data, rows: action.keys } } };
     case 'extend': {
       const data = { rows: action.extended };
       const extend = (/** @type {Scenario} */ one) => (one.data.rows === action.table ? { ...one, data } : one);

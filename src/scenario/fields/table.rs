@@ -86,18 +86,18 @@ pub(super) const FIELDS: &[Field] = &[
     text("a.shards"),
     field("a.pattern", Values::Template { max: MAX_KEY_PATTERN }),
     field("a.salted", choice_of!("all", "hot")),
-    text("a.seen").holds(UserData::Samples),
+    text("a.seen").holds(UserData::Samples).in_key_list(),
     integer("topics", 1, MAX_TOPICS as u32).still(),
     text("pair"),
     field("origin", choice_of!("example", "own")),
     text("assumed"),
     // Keys
-    text("rows").holds(UserData::Keys),
-    list("patterns", MAX_ENTRIES).holds(UserData::Keys),
-    list("shares", MAX_ENTRIES).holds(UserData::Keys),
-    list("columns", MAX_COLUMNS),
-    text("data"),
-    field("rejected", choice_of!("no", "yes")),
+    text("rows").holds(UserData::Keys).in_key_list(),
+    list("patterns", MAX_ENTRIES).holds(UserData::Keys).in_key_list(),
+    list("shares", MAX_ENTRIES).holds(UserData::Keys).in_key_list(),
+    list("columns", MAX_COLUMNS).in_key_list(),
+    text("data").in_key_list(),
+    field("rejected", choice_of!("no", "yes")).in_key_list(),
     field("damaged", choice_of!("no", "rounded", "truncated", "decimals", "not-text", "link")),
     text("imported").still(),
     field("workload", Values::Choice { ids: || Workload::IDS.into() }),
@@ -127,7 +127,7 @@ pub(super) const FIELDS: &[Field] = &[
     integer("step", 0, MAX_STEPS as u32),
     // Redis
     field("redis.keys", choice_of!("auto", "literal", "patterns")),
-    text("redis.typed").holds(UserData::Keys),
+    text("redis.typed").holds(UserData::Keys).in_key_list(),
     field("redis.a", Values::Template { max: MAX_REDIS_PATTERN }),
     field("redis.b", Values::Template { max: MAX_REDIS_PATTERN }),
     list("redis.more", MAX_MORE_PATTERNS),
@@ -148,7 +148,7 @@ pub(super) const FIELDS: &[Field] = &[
 ];
 
 const fn field(name: &'static str, values: Values) -> Field {
-    Field { name, values, control: None, user_data: None, is_still: false }
+    Field { name, values, control: None, user_data: None, is_still: false, is_in_key_list: false }
 }
 
 const fn integer(name: &'static str, min: u32, max: u32) -> Field {
@@ -184,6 +184,10 @@ impl Field {
 
     const fn holds(self, data: UserData) -> Self {
         Self { user_data: Some(data), ..self }
+    }
+
+    const fn in_key_list(self) -> Self {
+        Self { is_in_key_list: true, ..self }
     }
 
     const fn still(self) -> Self {

@@ -6,8 +6,6 @@ use super::{VERSION, split, value::choice};
 use crate::scenario::{Field, Issue};
 
 pub(super) const FIELD: &str = "imported";
-/// The fields of a key list. Any other data may repeat keys of cluster output or commands, as a pin does.
-const KEY_LIST: [&str; 8] = ["rows", "columns", "data", "rejected", "patterns", "shares", "redis.typed", "a.seen"];
 
 /// Which of a scenario's data was imported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,7 +38,7 @@ impl Imported {
     }
 
     fn covers(self, field: &Field) -> bool {
-        if KEY_LIST.contains(&field.name()) {
+        if field.is_in_key_list() {
             return self.keys;
         }
         let refers_to_data = field.name().starts_with("observed") || field.name() == "records.step";

@@ -93,7 +93,6 @@ export class Session {
     evaluate(link: string, listed: number): View;
     giveRecording(bytes?: Uint8Array | number[] | null): void;
     give(bytes?: Uint8Array | number[] | null): void;
-    keep(): boolean;
     constructor();
     prepare(link: string, rows: number, listed: number): boolean;
     whole(link: string): View;

@@ -31,7 +31,7 @@ fn every_panel_asks_for_withheld_data() {
         assert!(report.issues.is_empty() && report.link.contains("imported=withheld"), "{link}");
         let words = Words::of(Lang::En);
         let voice = Voice::new(&report, &words);
-        assert_eq!(voice.sentence().lead.plain(), "This link does not include its data.");
+        assert_eq!(voice.sentence().lead.plain(), "The data is not loaded.");
         assert!(voice.tables().is_empty(), "{link}");
     }
 }
