@@ -82,6 +82,31 @@ test("the page's value replaces the selected one of a pasted figure", async ({ p
   expect(await copied(page)).toMatch(/link="[^"]*b=18/);
 });
 
+for (const [values, expected] of [
+  ['6|8|9|24', '6, 9, 10, 24'],
+  ['24|9|8|6', '24, 10, 9, 6'],
+  ['8|24|6', '10, 24, 6'],
+])
+  test(`the values ${values} keep their order when 8 becomes 10`, async ({ page }) => {
+    await open(page, '', false);
+    await paste(page, `<co-partition link="v1:b=8" compact caption controls="b=${values}"></co-partition>`);
+    await page.locator('input[type="text"][data-field="b"]').fill('10');
+    await expect.poll(() => linkOf(page)).toContain('b=10');
+    await expect(valuesField(await embed(page))).toHaveValue(expected);
+  });
+
+test('a title comes back as it was typed', async ({ page }) => {
+  const title = 'Write &amp; as &amp;amp;, & < as &lt;';
+  await open(page, '', false);
+  await (await embed(page)).getByLabel('Title').fill(title);
+  const codes = [await copied(page), await copied(page, await iframeAction(page, 'copy-frame'))];
+  for (const code of codes) {
+    await open(page, '', false);
+    await paste(page, code);
+    await expect((await embed(page)).getByLabel('Title')).toHaveValue(title);
+  }
+});
+
 test("a Load figure has only the page's topic", async ({ page }) => {
   await open(page, 'v1:panel=load&load.of=b', false);
   await embed(page);

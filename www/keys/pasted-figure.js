@@ -19,11 +19,17 @@ const OVERRIDES = ['lesson', 'panel', 'step', 'theme'];
 const ENTITIES = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 const ATTRIBUTE = /([^\s=>/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]*)))?|>/g;
 
-/** Resolves character references, also those that a site has escaped again. @param {string} text */
+/** The attributes that hold a link or an address. */
+const LINKS = ['link', 'data-co-partition', 'href', 'src'];
+
+/** Resolves character references. @param {string} text */
 const unescaped = (text) =>
-  text.replace(/&(?:amp;)*(?:(amp|lt|gt|quot|apos)|#(\d{1,5})|#x([\da-f]{1,4}));/gi, (_, name, decimal, hex) =>
+  text.replace(/&(?:(amp|lt|gt|quot|apos)|#(\d{1,5})|#x([\da-f]{1,4}));/gi, (_, name, decimal, hex) =>
     name ? ENTITIES[name.toLowerCase()] : String.fromCharCode(decimal ? Number(decimal) : parseInt(hex, 16)),
   );
+
+/** Also resolves those that a site has escaped again. Unlike a title, a link never contains one as text. @param {string} link */
+const unescapedLink = (link) => unescaped(link.replace(/&(?:amp;)+/gi, '&'));
 
 /** The attributes of every start tag with this name. @param {string} html @param {string} name */
 function* tags(html, name) {
@@ -34,7 +40,8 @@ function* tags(html, name) {
     const attributes = {};
     attribute.lastIndex = start.lastIndex;
     for (let found = attribute.exec(html); found?.[1]; found = attribute.exec(html)) {
-      attributes[found[1].toLowerCase()] = unescaped(found[2] ?? found[3] ?? found[4] ?? '');
+      const [key, value] = [found[1].toLowerCase(), found[2] ?? found[3] ?? found[4] ?? ''];
+      attributes[key] = LINKS.includes(key) ? unescapedLink(value) : unescaped(value);
       start.lastIndex = attribute.lastIndex;
     }
     yield attributes;
@@ -90,7 +97,7 @@ function fromAddress(address, known) {
 function fromAnchors(text, known) {
   const addresses = [
     ...[...tags(text, 'a')].map(({ href = '' }) => href),
-    ...[...text.matchAll(/\]\((?:<([^\s()]+)>|([^\s()]+))/g)].map(([, inner, bare]) => unescaped(inner ?? bare)),
+    ...[...text.matchAll(/\]\((?:<([^\s()]+)>|([^\s()]+))/g)].map(([, inner, bare]) => unescapedLink(inner ?? bare)),
   ];
   const links = addresses.flatMap((address) => fromAddress(address, known) ?? []);
   const radios = text.includes('cp-card') ? [...tags(text, 'input')] : [];
@@ -140,9 +147,9 @@ function staticFigure(text) {
 export function pastedFigure(pasted, known) {
   if (pasted.length > MAX_LENGTH) return null;
   const text = withoutMdx(pasted).trim();
-  if (/^(https?|file):\S+$/.test(text)) return fromAddress(unescaped(text), known);
+  if (/^(https?|file):\S+$/.test(text)) return fromAddress(unescapedLink(text), known);
   if (/^#?v\d\S+$/.test(text)) {
-    const link = readable(unescaped(text));
+    const link = readable(unescapedLink(text));
     const isLink = isVersioned(link) && (/^v\d+z/.test(link) || fieldNames(link).some((name) => FIELDS.has(name)));
     return isLink ? { link, figure: null } : null;
   }

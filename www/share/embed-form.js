@@ -64,6 +64,15 @@ function severalControls(now, choices, pasted, onChange, signal) {
   };
 }
 
+/** Replaces one value. Numbers that were in ascending or descending order stay in it. @param {string[]} values @param {string} old @param {string} current */
+function replaced(values, old, current) {
+  const sorted = (/** @type {string[]} */ list, /** @type {number} */ direction) =>
+    [...list].sort((one, other) => (Number(one) - Number(other)) * direction);
+  const direction = [1, -1].find((direction) => sorted(values, direction).join() === values.join());
+  const next = values.map((value) => (value === old ? current : value));
+  return direction && next.every((value) => Number.isFinite(Number(value))) ? sorted(next, direction) : next;
+}
+
 /**
  * An earlier figure's form, in whose lists the page's value replaces the one that was selected; `null` if its control no longer applies.
  * @param {import('../base/form.js').Form} form @param {Shown} pasted @param {Shown} now @param {Choices} choices
@@ -75,7 +84,7 @@ function withPageValues(form, pasted, now, choices) {
     const [old, current] = [pasted, now].map((one) =>
       settingOf(field, one, choices).value.replaceAll(BETWEEN_NAMES, '+'),
     );
-    return [field, values.includes(current) ? values : values.map((value) => (value === old ? current : value))];
+    return [field, values.includes(current) ? values : replaced(values, old, current)];
   });
   return { ...form, options: Object.fromEntries(options) };
 }
