@@ -193,7 +193,9 @@ export class ShareBox {
     const module = await import('./embed-dialog.js').catch(() => null);
     this.#answer(module ? '' : this.#shown.words.text('share.failed'));
     const { frame } = this.#shown;
-    if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await new module.EmbedDialog(this.#stage, () => this.#savePng()).open();
+    // The dialog may apply or close a preview while this box is hidden.
+    const savePng = () => { this.update(this.#stage.shown()); this.#savePng(); };
+    if (module && frame.isConnected && !frame.querySelector('.embed-dialog')) await module.openEmbedDialog(this.#stage, savePng);
   }
 
   #markdown() {

@@ -4,20 +4,23 @@ import { MAIN_PANELS } from '../base/capabilities.js';
 import { choices } from '../base/engine.js';
 import { replaceFields } from '../base/fields.js';
 import { linkOf, withFields } from '../state/scenario.js';
-import { freshId } from '../ui/controls.js';
 import { el, setText } from '../ui/dom.js';
 import { EmbedActions } from './embed-actions.js';
 import { assumedLine, confirmation, isOfUnusedGroup } from './embed-assumed.js';
 import { choicesFor } from './embed-choices.js';
 import { EmbedCode } from './embed-code.js';
+import { settlePreview } from './embed-fix.js';
 import { choiceRow, embedForm } from './embed-form.js';
+import { addModal, hostOf } from './embed-modal.js';
 import { EmbedPreview, WIDTHS } from './embed-preview.js';
 
-/** Events that the figure behind the dialog, or its page, would take for its own. */
-const CONTAINED_EVENTS = ['cp-ready', 'cp-render', 'cp-change', 'cp-pin', 'cp-error', 'keydown', 'drop'];
+/** @param {import('./share.js').Sharing} stage @param {() => void} saveImage */
+export async function openEmbedDialog(stage, saveImage) {
+  if (!stage.shown().preview || (await settlePreview(stage))) await new EmbedDialog(stage, saveImage).open();
+}
 
 /** Built for the scenario that is shown, and discarded when it closes. */
-export class EmbedDialog {
+class EmbedDialog {
   #stage;
   #kept;
   #code;
@@ -39,7 +42,7 @@ export class EmbedDialog {
   constructor(stage, saveImage) {
     this.#stage = { ...stage, whole: () => stage.whole([], this.#confirming) };
     const shown = stage.shown();
-    const { host } = /** @type {ShadowRoot} */ (shown.frame.getRootNode());
+    const host = hostOf(shown);
     this.#kept = choicesFor(host, shown);
     this.#code = new EmbedCode(this.#stage, this.#kept);
     this.#actions = new EmbedActions(this.#stage, this.#code, this.#kept, saveImage);
@@ -47,38 +50,10 @@ export class EmbedDialog {
   }
 
   async open() {
-    const { words, frame, report } = this.#code.shown;
-    const title = el('h2', { id: freshId() }, words.text('embed.title'));
-    const close = el('button', { type: 'button', class: 'plain' }, words.text('embed.close'));
+    const { words, report } = this.#code.shown;
     const body = el('div', { class: 'embed-body' });
-    const dialog = el(
-      'dialog',
-      { class: 'embed-dialog', 'aria-labelledby': title.id },
-      el('header', {}, title, close),
-      body,
-      this.#actions.element,
-    );
-    for (const type of CONTAINED_EVENTS) dialog.addEventListener(type, (event) => event.stopPropagation());
-    // A chart takes Escape to unpin, which would keep the dialog open.
-    dialog.addEventListener(
-      'keydown',
-      ({ key, defaultPrevented }) => key === 'Escape' && defaultPrevented && dialog.close(),
-    );
-    close.addEventListener('click', () => dialog.close());
-    // Back, Forward and a file that was still being read change the scenario behind the dialog.
-    const { signal } = this.#closed;
-    addEventListener('popstate', () => dialog.close(), { signal });
-    const { host } = /** @type {ShadowRoot} */ (frame.getRootNode());
-    host.addEventListener('cp-change', () => this.#stage.shown().report.link !== report.link && dialog.close(), {
-      signal,
-    });
-    dialog.addEventListener('close', () => {
-      this.#closed.abort();
-      dialog.remove();
-    });
-    frame.append(dialog);
-    // Closing the Share menu first focuses its button, to which the dialog then returns.
-    /** @type {HTMLElement | null} */ (frame.querySelector(':popover-open'))?.hidePopover();
+    const dialog = addModal(this.#stage, body, this.#actions.element);
+    dialog.addEventListener('close', () => this.#closed.abort());
     const offered = await choices();
     body.append(this.#options());
     if (!report.linkComplete) this.#confirm({ attributes: {}, fields: [] });

@@ -8,6 +8,10 @@ import { inlined } from './figure.js';
 /** Lays out one or more renderings of the chart as HTML. @typedef {(svg: (width: number, dark: boolean) => string) => string} Charts */
 /** @typedef {{lead: string,  html: () => string}} Fallback */
 
+/** A browser's default styles, and a site's reset, leave no room between a table's columns. */
+const TABLE_STYLE =
+  '<style>:is(co-partition, [data-co-partition]) figure :is(caption, th, td) { padding: 2px 12px 2px 0; text-align: start; }</style>\n';
+
 /** The open panel's summary and first chart, and its table unless it is compact. @param {Sharing} stage @param {boolean} isCompact @param {Charts} charts @returns {Fallback} */
 export function panelFallback(stage, isCompact, charts) {
   const { lead, said } = stage.shown();
@@ -22,7 +26,7 @@ export function panelFallback(stage, isCompact, charts) {
     const whole = stage.whole();
     const figure = whole?.figure(picture, isCompact) ?? '';
     whole?.free();
-    return figure;
+    return figure.includes('<table>') ? TABLE_STYLE + figure : figure;
   };
   return { lead, html };
 }

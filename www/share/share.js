@@ -10,10 +10,12 @@ import { el, setAttribute, setText, sign } from '../ui/dom.js';
  * @property {(chart: string, width: number) => number} height of a chart, in pixels
  * @property {(chart: string, canvas: HTMLCanvasElement, width: number, height: number, ratio: number) => void} picture draws without what is pointed at
  * @property {(chart: string, width: number, height: number) => string} svg the same as an SVG document
- * @property {(chart: string, width: number, height: number, dark: boolean) => string} embedSvg the same without a preview
+ * @property {(chart: string, width: number, height: number, dark: boolean) => string} embedSvg the same in a theme of its own
  * @property {(chart: string, width: number, height: number) => import('../pkg/copartition.js').LegendEntry[]} entries the legend of that picture's marks
  * @property {(link: string) => import('./gif.js').Scene} scene
  * @property {(field: string, text: string) => void} edit
+ * @property {() => void} apply applies the previewed fix
+ * @property {() => void} closePreview
  * @property {(name: string, text?: string) => void} openLesson
  * @property {() => Promise<void>} loadAllWords
  * @property {() => string} link

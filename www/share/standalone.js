@@ -16,7 +16,6 @@ figure { margin: 0; padding: 0 16px; overflow-x: auto; }
 p { margin: 6px 0; }
 strong { font-size: 19px; line-height: 24px; }
 [caption] :is(figcaption, strong) { font-size: 15px; }
-caption, th, td { padding: 2px 12px 2px 0; text-align: start; }
 @media (width < 560px) { .wide { display: none; } }
 @media (width >= 560px) { .narrow { display: none; } }
 @media (prefers-color-scheme: dark) { :root:not([data-theme]) .light { display: none; } }
