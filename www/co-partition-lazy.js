@@ -1,6 +1,6 @@
-// Leaves a page's figures static until a reader needs one, and then loads co-partition-define.js.
+// Leaves a page's figures static until a reader needs one, and then loads the element.
 
-import { fetchEngineEarly } from './base/engine-download.js';
+import { compileEngine, download } from './base/downloads.js';
 import { noticeOf } from './early/load-notice.js';
 import { StaticControls, cardOf, controlsOf, isPointing, languageOf } from './early/static-controls.js';
 import { addButton } from './prose/set-button.js';
@@ -9,52 +9,66 @@ import { el } from './ui/dom.js';
 const TAG = 'co-partition';
 /** As in element/room.js. */
 const NEAR = '600px';
+const EAGER = '[loading="eager"]';
 
 /** The elements that wait for the files. @type {Set<Element>} */
 const waiting = new Set();
 let isLoading = false;
-let failures = 0;
+let tries = 0;
 
-/** A browser may cache a module's failure, so a retry uses a new address. @returns {Promise<unknown>} */
-const importAgain = () =>
-  new Promise((onload, onerror) => {
-    const src = `${import.meta.url.replace(/[^/]*$/, '')}${TAG}-define.js?try=${failures}`;
-    document.head.append(Object.assign(el('script', { type: 'module', src }), { onload, onerror }));
-  });
+/** The element is defined last, because its scripts can no longer be replaced after that. */
+async function importModules() {
+  const { importScripts } = await import('./co-partition.js');
+  await Promise.all([...document.querySelectorAll(TAG)].map(importScripts));
+  await import('./co-partition-define.js');
+}
+
+/**
+ * A stalled module cannot be requested again, and some browsers cache a failed one. A retry therefore loads the script that
+ * contains all modules, from a new address. A site's own bundle has no such script, so it tries the modules again.
+ */
+async function loadScripts() {
+  if (tries++ > 0) {
+    const src = `${import.meta.url.replace(/[^/]*$/, '')}copartition.js?try=${tries}`;
+    await new Promise((onload) =>
+      document.head.append(Object.assign(el('script', { src }), { onload, onerror: onload })),
+    );
+  }
+  if (!customElements.get(TAG)) await importModules();
+}
 
 /** @param {Element} element the one that needs the engine */
 async function load(element) {
   // A defined element loads itself.
   if (customElements.get(TAG)) return;
   waiting.add(element);
-  for (const host of isLoading ? [element] : waiting) {
-    controlsOf(host)?.field.showLoading();
-    noticeOf(host).showProgress(languageOf(cardOf(host) ?? host));
-  }
+  for (const host of isLoading ? [element] : waiting) showNotice(host, 'showProgress');
   if (isLoading) return;
   isLoading = true;
-  // The element would ask for it only after its scripts have run.
-  fetchEngineEarly(new URL('./pkg/copartition_bg.wasm', import.meta.url));
+  // The element would ask for it only after its scripts have run. It also reports a failure.
+  compileEngine(new URL('./pkg/copartition_bg.wasm', import.meta.url));
   try {
-    await import('./co-partition-define.js').catch((error) => (failures > 0 ? importAgain() : Promise.reject(error)));
+    await download(loadScripts);
     // Only a figure takes over its notice.
     for (const host of waiting) if (host.localName !== TAG) noticeOf(host).hide();
   } catch {
     isLoading = false;
-    failures += 1;
-    waiting.forEach(showFailure);
+    for (const host of waiting) showNotice(host, 'showFailure');
   }
 }
 
-/** @param {Element} element */
-function showFailure(element) {
-  const controls = controlsOf(element);
-  controls?.field.showLoading(false);
-  noticeOf(element).showFailure(languageOf(cardOf(element) ?? element), () => {
+/** @param {Element} host @param {'showProgress' | 'showFailure'} show */
+function showNotice(host, show) {
+  const controls = controlsOf(host);
+  controls?.field.showLoading(controls.isUsed && show === 'showProgress');
+  noticeOf(host)[show](languageOf(cardOf(host) ?? host), () => {
     controls?.focusControl();
-    load(element);
+    load(host);
   });
 }
+
+/** The figure that an element of the prose is bound to. @param {Element} element */
+const figureOf = (element) => document.getElementById(element.getAttribute('for') ?? '');
 
 /** Downloads the scripts. They define nothing, so the engine stays unloaded. */
 const prefetch = () => import('./co-partition.js').catch(() => {});
@@ -63,10 +77,10 @@ const prefetch = () => import('./co-partition.js').catch(() => {});
 function prepareFigure(figure, card) {
   if (figure.hasAttribute('static')) return;
   const controls = new StaticControls(figure, card);
-  controls.isIdle = true;
+  controls.isIdle = !figure.matches(EAGER);
   controls.onIntent = (isUsed) => (isUsed ? load(figure) : prefetch());
   figure.addEventListener('change', ({ target }) => {
-    if (!(target instanceof HTMLInputElement)) return;
+    if (!(target instanceof HTMLInputElement) || target.type !== 'radio') return;
     // The element applies the chosen value first, so a press that came before it would override it.
     if (controls.pending.length > 0)
       controls.pending.push(() => /** @type {any} */ (figure).edit(target.name, target.value));
@@ -78,9 +92,11 @@ function prepareFigure(figure, card) {
 /** @param {HTMLElement} set */
 function prepareSet(set) {
   addButton(set);
+  // A page may reserve the button's room until it is there.
+  set.toggleAttribute('data-button', true);
   set.addEventListener('pointermove', (event) => isPointing(event) && prefetch());
   set.addEventListener('click', () => {
-    const figure = document.getElementById(set.getAttribute('for') ?? '');
+    const figure = figureOf(set);
     if (!figure) return;
     const controls = controlsOf(figure);
     if (controls && !controls.isReplaced) {
@@ -96,7 +112,7 @@ function prepareSet(set) {
 function start() {
   const prepared = new WeakSet();
   const approach = new IntersectionObserver(
-    (entries) => entries.forEach(({ isIntersecting, target }) => isIntersecting && load(target)),
+    (entries) => entries.forEach(({ isIntersecting, target }) => isIntersecting && load(figureOf(target) ?? target)),
     { rootMargin: NEAR },
   );
   const prepareAll = () => {
@@ -108,6 +124,7 @@ function start() {
       if (element.localName === `${TAG}-set`) prepareSet(element);
       else if (card) prepareFigure(element, card);
       else approach.observe(element);
+      if (element.matches(EAGER)) load(element);
     }
   };
   const inserted = new MutationObserver(prepareAll);

@@ -28,7 +28,7 @@ const post = (page, figure, more) => article(page, { figure, script: 'co-partiti
 const key = (page) => page.locator('.cp-row input:not([type="radio"])');
 const failure = (page) => page.getByRole('status').filter({ hasText: 'Loading failed' });
 const chart = (page) => page.locator('.cp-card svg:visible');
-const SHARED_PARTS = '**/{part-*,controller}.js';
+const SCRIPTS = /\/(part-|copartition\.js\?try)/;
 
 test('the bar follows an engine that the host compresses', async ({ page, codes }) => {
   test.skip(!process.env.SITE, 'Only the bundler knows the size of the engine.');
@@ -58,7 +58,7 @@ test('a stepper and a tab show each press at once, and the chart is dimmed until
 }) => {
   const release = await hold(page, '**/*.wasm');
   await post(page, codes.playground);
-  const count = page.locator('.cp-counts span b').last();
+  const count = page.getByRole('textbox', { name: 'notifications partitions' });
   const step = (name) => page.getByRole('button', { name: `${name} notifications` }).click();
   for (const [name, value, opacity] of [
     ['Add a partition to', '9', '0.35'],
@@ -67,7 +67,7 @@ test('a stepper and a tab show each press at once, and the chart is dimmed until
     ['Remove a partition from', '6', '0.35'],
   ]) {
     await step(name);
-    await expect(count).toHaveText(value);
+    await expect(count).toHaveValue(value);
     await expect(chart(page)).toHaveCSS('opacity', opacity);
   }
   await page.getByRole('button', { name: 'Load' }).click();
@@ -82,6 +82,66 @@ test('a stepper and a tab show each press at once, and the chart is dimmed until
   await expect(page.locator('[data-field="b"]')).toHaveValue('6');
   await expect.poll(() => page.evaluate(() => window.firstPainted)).toContain('All 10 keys');
 });
+
+for (const when of ['before', 'after'])
+  test(`a double-clicked count takes a number that is typed ${when} the engine arrives`, async ({ page, codes }) => {
+    const release = await hold(page, '**/*.wasm');
+    await post(page, codes.playground);
+    await page.locator('.cp-counts span b').last().dblclick();
+    await expect(page.getByText('Loading…')).toBeVisible();
+    if (when === 'before') {
+      await page.keyboard.type('6');
+      await expect(chart(page)).toHaveCSS('opacity', '0.35');
+    }
+    release();
+    const live = page.locator('[data-field="b"]');
+    await expect(live).toBeFocused();
+    if (when === 'after') await page.keyboard.type('6');
+    await expect(live).toHaveValue('6');
+    await expect(page.locator('.says')).toContainText('All 10 keys');
+  });
+
+test('a typed number of masters steps from there, and survives a change of tab', async ({ page, codes }) => {
+  const release = await hold(page, '**/*.wasm');
+  await post(page, codes.redis);
+  await page.getByRole('textbox', { name: 'masters' }).fill('7');
+  await page.locator('button[name="masters"][value="+1"]').click();
+  await page.getByRole('button', { name: 'Mapping' }).click();
+  release();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Mapping');
+  await expect(page.locator('co-partition')).toHaveJSProperty('report.settings.masters', 8);
+});
+
+for (const [how, enter, key] of [
+  ['typed', (page) => page.locator('#hash .cp-row input').fill('maple'), 'maple'],
+  ['chosen', (page) => page.getByRole('button', { name: 'jakarta' }).click(), 'jakarta'],
+])
+  test(`a reader who has ${how} a key and reads on finds it in the essay's later figures`, async ({ page }) => {
+    const release = await hold(page, '**/*.wasm');
+    await page.goto('/essay/index.html', { waitUntil: 'commit' });
+    await enter(page);
+    await page.evaluate(() => customElements.whenDefined('co-partition').then(() => {}));
+    await page.locator('#clients').scrollIntoViewIfNeeded();
+    await page.evaluate(() => new Promise((painted) => requestAnimationFrame(() => setTimeout(painted))));
+    release();
+    await expect(page.locator('#clients .result')).toContainText(key);
+    await page.locator('#join').scrollIntoViewIfNeeded();
+    await expect(page.locator('co-partition-if[for="join"]:visible').first()).toContainText(`Your key ${key}`);
+  });
+
+for (const file of ['*.wasm', 'co-partition-define.js'])
+  test(`without ${file}, the essay's guess has its static chart`, async ({ page, problems }) => {
+    const release = Promise.withResolvers();
+    await page.route(`**/${file}`, (route) => release.promise.then(() => route.abort()));
+    await page.goto('/essay/index.html', { waitUntil: 'commit' });
+    const card = page.locator('#topics .cp-card');
+    await card.scrollIntoViewIfNeeded();
+    await expect(card).toHaveCSS('opacity', '0');
+    release.resolve();
+    await expect(card).toHaveCSS('opacity', '1');
+    await expect(page.locator('.stage:has(#topics)').getByText('Loading failed')).toHaveCount(1);
+    for (const problem of problems.splice(0)) expect(problem).toContain('ERR_FAILED');
+  });
 
 test('early typing reaches no shortcut of the page, and a refused line returns to the field', async ({
   page,
@@ -185,7 +245,7 @@ for (const file of ['{co-partition-define.js,*.wasm}', '*.wasm', 'en.compact.jso
     const boxes = () => Promise.all([key(page), page.locator('#next')].map((one) => one.boundingBox()));
     const before = await boxes();
     await key(page).fill('maple');
-    await expect(failure(page)).toHaveText('Loading failed. Try again, or reload the page.');
+    await expect(failure(page)).toHaveText('Loading failed. Try again');
     await page.waitForLoadState('networkidle');
     await expect(failure(page)).toHaveCount(1);
     expect(await boxes()).toEqual(before);
@@ -226,7 +286,7 @@ for (const [path, cut, how] of [
   ['/embed.html', 0.05, 'stalls'],
   ['/pkg/copartition_bg.wasm', 0.5, 'stalls'],
 ])
-  test(`one line says to reload if ${path} ${how} after ${cut * 100}%`, async ({ page, problems }) => {
+  test(`one line says so if ${path} ${how} after ${cut * 100}%`, async ({ page, problems }) => {
     test.skip(!process.env.SITE, 'Only the bundled iframe is one file.');
     const [file, isFrame] = [readFileSync(process.env.SITE + path), path.endsWith('.html')];
     const sent = Math.floor(file.length * cut);
@@ -248,7 +308,7 @@ for (const [path, cut, how] of [
     await page.goto(`${host.address}/page.html`, { waitUntil: 'commit' });
     const figure = isFrame ? page.frameLocator('iframe') : page;
     await figure.locator('co-partition').waitFor({ state: 'attached' });
-    const line = figure.getByText('The download has stalled.');
+    const line = figure.getByText(/Loading (stalled|failed)/);
     await expect(line).toHaveCount(0);
     // Not earlier: a browser may discard the bytes that it has not parsed when the connection breaks.
     if (how === 'breaks') cutOff.socket.end();
@@ -256,7 +316,7 @@ for (const [path, cut, how] of [
       await page.clock.runFor(16_000);
       await expect(line).toBeInViewport({ timeout: 500 });
     }).toPass();
-    if (how === 'breaks') await figure.getByRole('button', { name: 'Reload' }).click();
+    if (how === 'breaks') await figure.getByRole('button', { name: 'Try again' }).click();
     else cutOff.end(file.subarray(sent));
     await expect(figure.locator('.frame')).toBeVisible();
     await expect(line).toHaveCount(0);
@@ -271,22 +331,18 @@ test('a figure that loads on approach says that it failed', async ({ page, probl
   problems.splice(0);
 });
 
-test('a browser that caches a failed shared part is told to reload', async ({ playwright, launchOptions, codes }) => {
+test('a browser that caches a failed shared part recovers in place', async ({ playwright, launchOptions, codes }) => {
+  test.skip(!process.env.SITE, 'Only the bundled site has the script for a retry.');
   const args = [...launchOptions.args, '--disable-blink-features=ModuleMapDoNotCacheFailedFetch'];
   const browser = await playwright.chromium.launch({ ...launchOptions, args });
   const page = await browser.newPage({ baseURL: process.env.COPARTITION_URL });
-  await page.route(SHARED_PARTS, (route) => route.abort());
+  await page.route(SCRIPTS, (route) => route.abort());
   await post(page, codes.mapping);
-  await Promise.all([page.waitForEvent('requestfailed'), key(page).hover()]);
-  await page.waitForLoadState('networkidle');
-  await page.unroute(SHARED_PARTS);
   await key(page).fill('maple');
-  await expect(failure(page)).toContainText('reload the page');
   await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(failure(page)).toContainText('reload the page');
-  await expect(key(page)).toHaveValue('maple');
-  await page.reload();
-  await key(page).fill('maple');
+  await expect(failure(page)).toHaveText('Loading failed. Try again, or reload the page.');
+  await page.unroute(SCRIPTS);
+  await page.getByRole('button', { name: 'Try again' }).click();
   await expect(page.locator('.result')).toContainText('maple');
   await browser.close();
 });

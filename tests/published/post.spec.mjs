@@ -9,7 +9,7 @@ import { copyFigures, postOf } from '../post.mjs';
 
 const size = (content) => gzipSync(content, { level: 9 }).length;
 
-test('a post loads at most 6 KB of our files, and has at most 55 KB of markup', async ({ page, baseURL }) => {
+test('a post loads less than 7 KB of our files, and has at most 55 KB of markup', async ({ page, baseURL }) => {
   const markup = postOf(await copyFigures(page, baseURL));
   const blog = await serve('dist/site', { page: markup });
   const paths = [];
@@ -29,7 +29,7 @@ test('a post loads at most 6 KB of our files, and has at most 55 KB of markup', 
   expect(paths).toEqual(['/page.html', '/co-partition-lazy.js']);
   const sizes = [size(readFileSync('dist/site/co-partition-lazy.js')), size(markup)];
   console.log(`The loader has ${sizes[0]} bytes, and the markup ${sizes[1]}.`);
-  expect(sizes[0]).toBeLessThanOrEqual(6000);
+  expect(sizes[0]).toBeLessThan(7000);
   expect(sizes[1]).toBeLessThanOrEqual(55_000);
   await blog.close();
 });

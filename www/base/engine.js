@@ -1,6 +1,7 @@
 // The only module that knows the wasm. It is loaded once for all elements of a page, and started anew if it should ever abort.
 
-import { load, outOf } from './files.js';
+import { download } from './downloads.js';
+import { loadEngine, outOf } from './files.js';
 
 /** @typedef {typeof import('../pkg/copartition.js')} Engine */
 /** @typedef {import('../pkg/copartition.js').Session} Session */
@@ -20,11 +21,13 @@ let loaded = null;
 /** The engine, if it has loaded. */
 export const loadedEngine = () => loaded;
 
+export const importEngine = () => import('../pkg/copartition.js');
+
 /** The engine; rejects where the browser refuses WebAssembly or a file is missing. What failed may be asked for once more. @returns {Promise<Engine>} */
 export function engine() {
   if (!loading) {
-    loading = outOf('pkg/copartition.js', import('../pkg/copartition.js')).then(async (module) => {
-      await outOf('pkg/copartition_bg.wasm', module.default({ module_or_path: load('pkg/copartition_bg.wasm') }));
+    loading = outOf('pkg/copartition.js', download(importEngine)).then(async (module) => {
+      await outOf('pkg/copartition_bg.wasm', module.default({ module_or_path: loadEngine() }));
       return (loaded = module);
     });
     loading.catch(() => { loading = null; });

@@ -1,6 +1,6 @@
 // Where the element's own files are, and nothing else knows: beside this module, or inside a page that brings them all.
 
-import { fetchEngine } from './engine-download.js';
+import { compileEngine, download, fetchFile, noteProgress } from './downloads.js';
 
 /** Each address written out, so that bundlers find it and bring the file along. */
 const ADDRESSES = {
@@ -33,16 +33,18 @@ const inside = (file) => blockOf(file)?.textContent;
 async function arrival(file) {
   const isComplete = () => document.readyState !== 'loading' || Boolean(blockOf(file)?.nextSibling);
   if (isComplete()) return;
-  await new Promise((resolve) => {
+  const arrived = new Promise((resolve) => {
     const check = () => {
+      noteProgress();
       if (!isComplete()) return;
       parser.disconnect();
       resolve(undefined);
     };
     const parser = new MutationObserver(check);
-    parser.observe(document.body, { childList: true });
-    document.addEventListener('DOMContentLoaded', check);
+    parser.observe(document.body, { childList: true, characterData: true, subtree: true });
+    document.addEventListener('readystatechange', check);
   });
+  await download(() => arrived);
 }
 
 /** Runs the script that a block names in place of its content, as embed.html does for the reader. @param {File} file */
@@ -81,12 +83,14 @@ export async function load(file) {
     return new Response(new Response(bytes).body?.pipeThrough(new DecompressionStream('gzip')), { headers: { 'content-type': type } });
   }
   const address = ADDRESSES[file]();
-  let answer = await (file === 'pkg/copartition_bg.wasm' ? fetchEngine(address) : fetch(address));
+  const answer = await fetchFile(address);
   // A server that bundles while a page is written answers with a module, unless it is asked for a style sheet.
-  if (file.endsWith('.css') && answer.headers.get('content-type')?.includes('javascript')) answer = await fetch(address, { headers: { accept: 'text/css' } });
-  if (!answer.ok) throw new Error(`${answer.status} for ${answer.url}`);
-  return answer;
+  const isModule = file.endsWith('.css') && answer.headers.get('content-type')?.includes('javascript');
+  return isModule ? fetchFile(address, { accept: 'text/css' }) : answer;
 }
+
+/** The engine, in a form that its script can start. */
+export const loadEngine = () => (isAlone() ? load('pkg/copartition_bg.wasm') : compileEngine(ADDRESSES['pkg/copartition_bg.wasm']()));
 
 /**
  * What comes out of a file; where nothing does, the error says which file it was.
@@ -102,9 +106,8 @@ export const href = async (file) => (isAlone() ? URL.createObjectURL(await (awai
  * @param {Response} response @returns {Promise<string>}
  */
 async function withImports(response) {
-  if (!response.ok) throw new Error(`${response.status} for ${response.url}`);
   const parts = (await response.text()).split(/^@import '(.+)';$/m);
-  return (await Promise.all(parts.map((part, at) => (at % 2 ? fetch(new URL(part, response.url)).then(withImports) : part)))).join('');
+  return (await Promise.all(parts.map((part, at) => (at % 2 ? fetchFile(new URL(part, response.url)).then(withImports) : part)))).join('');
 }
 
 /** A style sheet, loaded once; rejects where it cannot be had. @param {'style.css' | 'compact.css' | 'lesson/lesson.css'} file */

@@ -3,7 +3,7 @@
 import { controlsIn, listedIn } from '../base/controls-attribute.js';
 import { adopt, el } from '../ui/dom.js';
 import { EarlyField } from './field.js';
-import { dimResults, showPress, valuesIn } from './presses.js';
+import { MAX_COUNTS, addCountFields, dimResults, showPress, valuesIn } from './presses.js';
 import { ROW_STYLE } from './static-style.js';
 
 /** The loader and the element are bundled apart, and share the controls of a figure through this property of it. */
@@ -42,6 +42,9 @@ export class StaticControls {
   /** Whether the live figure has taken over. */
   isReplaced = false;
   field;
+  /** The fields of a playground's steppers. */
+  counts;
+  #wasUsed = false;
   #card;
   #root;
   /** The values that the card's chart is for. */
@@ -55,6 +58,7 @@ export class StaticControls {
     this.field = new EarlyField(() => isPlayground);
     this.field.label(languageOf(card));
     this.field.onAdd = () => this.use();
+    this.counts = addCountFields(card);
     this.#chartedValues = valuesIn(card);
     // A router may restore a copy of the page, which has the row without its shadow root.
     const row = card.querySelector('.cp-row') ?? el('div', { class: 'cp-row' });
@@ -75,9 +79,14 @@ export class StaticControls {
     this.#listen();
   }
 
+  /** Whether the reader has used a control, and is waiting for the live figure. */
+  get isUsed() {
+    return this.#wasUsed && !this.isReplaced;
+  }
+
   /** The field or button that has the focus. */
   get focused() {
-    return this.#root.activeElement ?? this.#card.querySelector('button:focus');
+    return this.#root.activeElement ?? this.#card.querySelector('button:focus, .cp-counts :focus');
   }
 
   /** Takes the focus from a button that is about to go. */
@@ -88,6 +97,7 @@ export class StaticControls {
   /** Says that the figure is loading, and asks for it. */
   use() {
     this.isIdle = false;
+    this.#wasUsed = true;
     this.field.showLoading();
     this.#dimIfStale();
     this.onIntent(true);
@@ -115,16 +125,18 @@ export class StaticControls {
   }
 
   #listen() {
+    for (const count of this.counts) count.addEventListener('input', () => this.use());
     for (const type of ['pointermove', 'focusin', 'click'])
       this.#card.addEventListener(type, (event) => {
         const [target] = event.composedPath();
         const isButton = target instanceof HTMLButtonElement && target.name !== '';
-        if (!isButton && target !== this.field.input) return;
+        if (!isButton && ![this.field.input, ...this.counts].some((input) => input === target)) return;
         if (type === 'click' && isButton) {
           // The live switch moves only with its next report, so it would take two presses for one.
           const undone = target.name === 'tags' ? this.pending.indexOf(target) : -1;
-          if (undone < 0) this.pending.push(target);
-          else this.pending.splice(undone, 1);
+          if (undone >= 0) this.pending.splice(undone, 1);
+          // A stepper's field has the sum of its presses.
+          else if (!(target.name in MAX_COUNTS)) this.pending.push(target);
           showPress(target);
         }
         if (type !== 'pointermove') this.use();

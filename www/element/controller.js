@@ -1,5 +1,6 @@
 // An element's lifecycle, and the path of a change: state → engine → report → view → `cp-change`.
 
+import { download } from '../base/downloads.js';
 import { choices } from '../base/engine.js';
 import { outOf, style } from '../base/files.js';
 import { formIn } from '../base/form.js';
@@ -18,6 +19,7 @@ import { retryButton, showFailure } from './failure.js';
 import { AGAIN, DRAW, Loop, PAINT, SELECT, WORK } from './loop.js';
 import { nowOf } from './now.js';
 import { Room } from './room.js';
+import { importApp, importFrame, importLesson } from './scripts.js';
 import { SnippetChoice } from './snippet.js';
 import { Store } from './store.js';
 import { Working } from './working.js';
@@ -109,7 +111,8 @@ export class Controller {
       signal.addEventListener('abort', () => placed());
       const moved = (/** @type {boolean} */ isNear) => {
         placed();
-        if (isNear) this.loop.go();
+        // Other figures and the prose get what the reader has entered only once this one is live.
+        if (isNear || this.#early.isUsed) this.loop.go();
         else this.loop.stop();
       };
       this.room.watch(moved, () => this.loop.ask(PAINT), signal);
@@ -265,7 +268,7 @@ export class Controller {
 
   /** @param {AbortSignal} signal */
   async #teach(signal) {
-    const { Lesson } = await outOf('lesson/lesson.js', import('../lesson/lesson.js'));
+    const { Lesson } = await outOf('lesson/lesson.js', download(importLesson));
     while (this.store.restoring) await this.store.restoring;
     if (signal.aborted) return AGAIN;
     /** @type {import('../lesson/lesson.js').Context} */
@@ -296,15 +299,15 @@ export class Controller {
 
   /** Builds the first figure in short tasks. A change in between starts it again. @param {AbortSignal} signal */
   async #start(signal) {
-    const app = this.store.can.keyList ? outOf('app/app.js', import('../app/app.js')) : null;
-    const standard = this.#kind === 'figure' ? outOf('figure/frame.js', import('../figure/frame.js')) : null;
+    const app = this.store.can.keyList ? outOf('app/app.js', download(importApp)) : null;
+    const standard = this.#kind === 'figure' ? outOf('figure/frame.js', download(importFrame)) : null;
     const loading = [
       this.session.start(),
       this.#loadWords(),
       style(this.#root, this.#isSmall ? 'compact.css' : 'style.css'),
     ];
     const [offered, module, frame] = await Promise.all([choices(), app, standard, ...loading]);
-    await this.#early.awaitUsedFigure();
+    await this.#early.awaitUsedFigures();
     if (signal.aborted) return AGAIN;
     this.store.presets = offered.presets;
     const working = () => {

@@ -1,5 +1,6 @@
 // Says why an element cannot show its figure, and offers another try.
 
+import { isAlone } from '../base/files.js';
 import { TOO_OLD, isTooOld, runsWebAssembly } from '../base/support.js';
 import { WITHOUT, loadWords } from '../base/words.js';
 import { el } from '../ui/dom.js';
@@ -37,6 +38,7 @@ export async function showFailure(error, element, signal) {
 /** A paragraph above the fallback, for a browser that cannot run any figure, and for the full page. @param {any} error @param {Failed} element @param {AbortSignal} signal */
 async function explain(error, { host, room, store: { language }, early, retry }, signal) {
   early.hide();
+  host.toggleAttribute('data-failed', true);
   const words = await loadWords(language).catch((other) => {
     error.file ??= other.file;
     return WITHOUT[language];
@@ -48,8 +50,8 @@ async function explain(error, { host, room, store: { language }, early, retry },
   const isEmpty = host.innerText.trim() === '' || host.querySelector('[aria-busy="true"]')?.getClientRects().length;
   const refused = isEmpty ? 'state.failedEmpty' : 'state.failed';
   const why = !canRun ? refused : error.file ? 'state.missing' : 'state.broken';
-  // The browser caches a truncated module for as long as the page is open.
-  const needsReload = error.name === 'SyntaxError' && error.file?.endsWith('.js');
-  const button = canRun ? retryButton(words, needsReload ? () => location.reload() : retry) : '';
+  // A single-file page has nowhere else to get a file, and a browser caches a truncated module while the page is open.
+  const needsReload = error.file && (isAlone() || (error.name === 'SyntaxError' && error.file.endsWith('.js')));
+  const button = canRun ? retryButton(words, needsReload ? () => early.reload() : retry) : '';
   room.empty(words.text(words.has(why) ? why : 'state.missing', { file: error.file }), button);
 }

@@ -25,3 +25,15 @@ export function focusIfInView(control) {
   const box = control?.getBoundingClientRect();
   if (box && box.bottom > 0 && box.top < innerHeight) control?.focus({ preventScroll: true });
 }
+
+/** Gives a live field the text, selection and focus of the one that it replaces. @param {HTMLInputElement} early @param {HTMLInputElement} live @param {boolean} hasFocus */
+export function carryText(early, live, hasFocus) {
+  if (hasFocus) focusIfInView(live);
+  const isTyped = early.value !== early.defaultValue;
+  // An empty field stays empty while it has the focus, although the figure then shows its author's key.
+  if (isTyped || live.matches(':focus')) {
+    live.value = early.value;
+    live.setSelectionRange(early.selectionStart, early.selectionEnd);
+  }
+  if (isTyped) live.dispatchEvent(new Event('input', { bubbles: true }));
+}

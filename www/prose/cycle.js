@@ -22,6 +22,9 @@ export class CoPartitionCycle extends Base {
 
   async attributeChangedCallback() {
     const words = this.isConnected && (await wordsOf(this));
+    // A figure says that the messages failed to load, and offers another try.
+    if (words === undefined)
+      document.addEventListener('cp-ready', () => this.attributeChangedCallback(), { once: true });
     if (!words) return;
     const counts = (this.getAttribute('counts') ?? '').split('|').map(Number);
     if (counts.length !== 2 || cycleLength(counts) === null) {

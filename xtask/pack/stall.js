@@ -1,10 +1,10 @@
-// Says when the download of a page of one file has stopped. It precedes the page's other scripts, which may never arrive.
+// Says when the download of a page of one file stops before the element's script has arrived. The reader has no field to type in yet.
 {
   const STALL_SECONDS = 15;
   const [text, action] =
     document.documentElement.dataset.language === 'id'
-      ? ['Unduhan terhenti. ', 'Muat ulang']
-      : ['The download has stalled. ', 'Reload'];
+      ? ['Unduhan terhenti. ', 'Coba lagi']
+      : ['Loading stalled. ', 'Try again'];
   const line = Object.assign(document.createElement('p'), { className: 'missing', role: 'alert' });
   const button = Object.assign(document.createElement('button'), { type: 'button', textContent: action });
   button.addEventListener('click', () => location.reload());
@@ -18,10 +18,9 @@
     if (idleSeconds < STALL_SECONDS) line.remove();
     else if (!line.isConnected) document.body?.prepend(line);
   }, 1000);
-  const stop = () => {
+  // From then on, the element reports what it lacks.
+  customElements.whenDefined('co-partition').then(() => {
     clearInterval(timer);
     line.remove();
-  };
-  // From then on, the element reports what it lacks.
-  document.addEventListener('DOMContentLoaded', () => customElements.get('co-partition') && stop());
+  });
 }
