@@ -23,7 +23,7 @@ test('a stored playground goes live with the key and the presses that came first
   const figure = await post(page, 'playground');
   await expect(figure).toHaveCSS('height', '780px');
   const release = await hold(page, '**/*.wasm');
-  await figure.getByRole('textbox').pressSequentially('mango\n');
+  await figure.getByRole('textbox', { name: 'Type a key' }).pressSequentially('mango\n');
   await figure.getByRole('button', { name: 'Remove a partition from notifications' }).click();
   await figure.getByRole('button', { name: 'Alignment' }).click();
   release();

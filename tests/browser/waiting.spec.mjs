@@ -52,6 +52,15 @@ test('the bar follows an engine that the host compresses', async ({ page, codes 
   await host.close();
 });
 
+test('an engine that the host serves with another type still starts', async ({ page, codes }) => {
+  await page.route('**/*.wasm', async (route) =>
+    route.fulfill({ response: await route.fetch(), contentType: 'application/octet-stream' }),
+  );
+  await post(page, codes.mapping);
+  await key(page).fill('maple');
+  await expect(page.locator('.result')).toContainText('maple');
+});
+
 test('a stepper and a tab show each press at once, and the chart is dimmed until it is true', async ({
   page,
   codes,
