@@ -7,37 +7,41 @@ pub(crate) mod search;
 /// So many bytes are looked at together: several short keys at once.
 const BLOCK: usize = 64;
 
-/// A bit for each byte from `low` to `high`, of the [`BLOCK`] bytes that begin at a place of a text; the first byte's is the lowest.
-/// The range may go on past 255 with 0.
+/// A bit for each of the [`BLOCK`] bytes from a position on that is in one of the inclusive ranges. The first byte's is the lowest.
+/// A range may wrap around from 255 to 0.
 #[inline(always)]
-fn marks(text: &[u8], at: usize, low: u8, high: u8) -> u64 {
+fn marks<const N: usize>(text: &[u8], at: usize, ranges: [[u8; 2]; N]) -> u64 {
     let rest = text.split_at(at.min(text.len())).1;
-    match rest.first_chunk() {
-        Some(block) => of_block(block, low, high),
-        None => one_by_one(rest, low, high),
+    match (rest.first_chunk(), text.last_chunk()) {
+        (Some(block), _) => of_block(block, ranges),
+        (None, Some(last)) => of_block(last, ranges).unbounded_shr((BLOCK - rest.len()) as u32),
+        (None, None) => of_short(rest, ranges),
     }
 }
 
-#[inline]
-fn one_by_one(bytes: &[u8], low: u8, high: u8) -> u64 {
-    bytes.iter().rev().fold(0, |marks, byte| (marks << 1) | u64::from(byte.wrapping_sub(low) <= high.wrapping_sub(low)))
+fn of_short<const N: usize>(bytes: &[u8], ranges: [[u8; 2]; N]) -> u64 {
+    let mut block = [0; BLOCK];
+    block[..bytes.len()].copy_from_slice(bytes);
+    of_block(&block, ranges) & ((1 << bytes.len()) - 1)
 }
 
 #[cfg(target_feature = "simd128")]
 #[inline(always)]
-fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
-    use core::arch::wasm32::{u8x16_bitmask, u8x16_le, u8x16_splat, u8x16_sub};
+fn of_block<const N: usize>(block: &[u8; BLOCK], ranges: [[u8; 2]; N]) -> u64 {
+    use core::arch::wasm32::{u8x16_bitmask, u8x16_le, u8x16_splat, u8x16_sub, v128_or};
 
     // Not a closure, which a build for size does not inline.
     #[inline(always)]
-    fn quarter(block: &[u8; BLOCK], nth: usize, low: u8, high: u8) -> u64 {
-        let above = u8x16_sub(vector(&block.as_chunks().0[nth]), u8x16_splat(low));
-        u64::from(u8x16_bitmask(u8x16_le(above, u8x16_splat(high.wrapping_sub(low))))) << (16 * nth)
+    fn quarter<const N: usize>(block: &[u8; BLOCK], nth: usize, ranges: [[u8; 2]; N]) -> u64 {
+        let (bytes, mut found, mut index) = (vector(&block.as_chunks().0[nth]), u8x16_splat(0), 0);
+        while index < N {
+            let [low, high] = ranges[index];
+            found = v128_or(found, u8x16_le(u8x16_sub(bytes, u8x16_splat(low)), u8x16_splat(high.wrapping_sub(low))));
+            index += 1;
+        }
+        u64::from(u8x16_bitmask(found)) << (16 * nth)
     }
-    quarter(block, 0, low, high)
-        | quarter(block, 1, low, high)
-        | quarter(block, 2, low, high)
-        | quarter(block, 3, low, high)
+    quarter(block, 0, ranges) | quarter(block, 1, ranges) | quarter(block, 2, ranges) | quarter(block, 3, ranges)
 }
 
 /// 16 bytes as a vector.
@@ -50,9 +54,14 @@ pub(crate) fn vector(bytes: &[u8; 16]) -> core::arch::wasm32::v128 {
 
 #[cfg(not(target_feature = "simd128"))]
 #[inline(always)]
-fn of_block(block: &[u8; BLOCK], low: u8, high: u8) -> u64 {
+fn of_block<const N: usize>(block: &[u8; BLOCK], ranges: [[u8; 2]; N]) -> u64 {
     // Compilers make vectors of the comparison; the product has the lowest bit of each of 8 bytes in its highest byte.
-    let found = block.map(|byte| u8::from(byte.wrapping_sub(low) <= high.wrapping_sub(low)));
+    let mut found = [0; BLOCK];
+    for [low, high] in ranges {
+        for (found, byte) in found.iter_mut().zip(block) {
+            *found |= u8::from(byte.wrapping_sub(low) <= high.wrapping_sub(low));
+        }
+    }
     let eight = |found: &[u8; 8]| u64::from_le_bytes(*found).wrapping_mul(0x0102_0408_1020_4080) >> 56;
     found.as_chunks().0.iter().rev().fold(0, |marks, found| (marks << 8) | eight(found))
 }
@@ -76,9 +85,7 @@ impl<'a, const N: usize> Found<'a, N> {
 
     #[inline(always)]
     fn mark_block(&mut self) {
-        for [low, high] in self.ranges {
-            self.marks |= marks(self.text, self.block, low, high);
-        }
+        self.marks = marks(self.text, self.block, self.ranges);
     }
 }
 

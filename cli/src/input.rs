@@ -1,6 +1,7 @@
 //! Turns the arguments and the files that they name into a scenario.
 
 pub mod arguments;
+mod blocks;
 mod classify;
 pub mod described;
 pub mod files;

@@ -19,6 +19,9 @@ use output::terminal;
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error>>;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The exit status for invalid arguments or input, and for a check that cannot be decided.
 const INVALID: u8 = 2;
 

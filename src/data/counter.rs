@@ -14,7 +14,7 @@ use hash::{Hasher, same};
 use index::Index;
 
 /// The number of keys in a full batch.
-pub(super) const BATCH: usize = 64;
+const BATCH: usize = 64;
 
 /// What a [`Counter`] keeps for each key. The result must not depend on the order of the merges.
 pub(super) trait Tally: Copy {
@@ -39,7 +39,7 @@ pub(super) struct Entries<T> {
 impl<T: Copy> Entries<T> {
     /// Empty if there is no such row.
     #[inline]
-    fn range(&self, row: usize) -> Range<usize> {
+    pub fn range(&self, row: usize) -> Range<usize> {
         let end = |row: usize| self.ends.get(row).map_or(0, |end| *end as usize);
         end(row.wrapping_sub(1))..end(row)
     }
@@ -53,14 +53,15 @@ impl<T: Copy> Entries<T> {
         self.values.iter().enumerate().map(|(row, value)| (self.key(row), *value))
     }
 
+    /// Adds a key. It starts with whatever was appended to `bytes` since the last one.
     #[inline]
-    fn push(&mut self, key: &[u8], value: T) {
+    pub fn push(&mut self, key: &[u8], value: T) {
         self.bytes.extend_from_slice(key);
         self.ends.push(self.bytes.len() as u32);
         self.values.push(value);
     }
 
-    fn truncate(&mut self, rows: usize) {
+    pub fn truncate(&mut self, rows: usize) {
         self.ends.truncate(rows);
         self.values.truncate(rows);
         self.bytes.truncate(self.ends.last().map_or(0, |end| *end as usize));
@@ -79,8 +80,6 @@ struct Guess {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Counter<T> {
     distinct: Entries<T>,
-    /// The keys that wait for their batch to fill.
-    queue: Entries<T>,
     index: Index,
     hasher: Hasher,
 }
@@ -93,39 +92,27 @@ impl<T: Tally + Default> Counter<T> {
         }
     }
 
-    /// The distinct keys, without those that were added since the last [`flush`](Self::flush).
+    /// The distinct keys.
     pub const fn entries(&self) -> &Entries<T> {
         &self.distinct
     }
 
-    /// Upper bounds for the number of distinct keys and their total length. They are exact after a flush.
-    pub const fn max_size(&self) -> (usize, usize) {
-        (self.distinct.ends.len() + self.queue.ends.len(), self.distinct.bytes.len() + self.queue.bytes.len())
-    }
-
-    /// Copies a key into the next batch.
     pub fn add(&mut self, key: &[u8], value: T) {
-        self.queue.push(key, value);
-        if self.queue.values.len() == BATCH {
-            self.flush();
-        }
+        self.index.make_room(1);
+        self.count_one(key, value, self.hasher.key(key));
     }
 
-    /// Counts at most [`BATCH`] keys of the same value, without copying them first.
-    pub fn add_batch(&mut self, keys: &[&[u8]], value: T) {
-        self.flush();
-        self.count(keys, &[value; BATCH]);
-    }
-
-    pub fn flush(&mut self) {
-        if self.queue.values.is_empty() {
-            return;
+    /// Like [`add`](Self::add) for each of these rows, but faster.
+    pub fn add_all(&mut self, entries: &Entries<T>, rows: Range<usize>) {
+        let mut start = entries.range(rows.start).start;
+        let batches = entries.ends[rows.clone()].chunks(BATCH).zip(entries.values[rows].chunks(BATCH));
+        for (ends, values) in batches {
+            let mut keys = [&[][..]; BATCH];
+            for (key, end) in keys.iter_mut().zip(ends) {
+                (*key, start) = (&entries.bytes[start..*end as usize], *end as usize);
+            }
+            self.count(&keys[..ends.len()], values);
         }
-        let mut queue = take(&mut self.queue);
-        let keys: [&[u8]; BATCH] = core::array::from_fn(|row| queue.key(row));
-        self.count(&keys[..queue.values.len()], &queue.values);
-        queue.truncate(0);
-        self.queue = queue;
     }
 
     fn count(&mut self, keys: &[&[u8]], values: &[T]) {
@@ -170,14 +157,8 @@ impl<T: Tally + Default> Counter<T> {
         }
     }
 
-    /// Speeds up the next [`find`](Self::find) of each of at most [`BATCH`] keys.
-    pub fn prefetch(&self, keys: &[&[u8]]) {
-        self.guess(keys);
-    }
-
     /// The row of a key.
-    pub fn find(&mut self, key: &[u8]) -> Option<usize> {
-        self.flush();
+    pub fn find(&self, key: &[u8]) -> Option<usize> {
         self.index.find(self.hasher.key(key), |row| same(self.distinct.key(row), key))
     }
 
@@ -187,7 +168,6 @@ impl<T: Tally + Default> Counter<T> {
 
     /// Appends a row that no lookup finds, and returns its number.
     pub fn add_unindexed(&mut self, key: &[u8], value: T) -> usize {
-        self.flush();
         self.distinct.push(key, value);
         self.distinct.values.len() - 1
     }
@@ -202,9 +182,8 @@ impl<T: Tally + Default> Counter<T> {
         self.index.reserve(more(ends.len()));
     }
 
-    /// Counts the last batch and frees the index. No key may be added afterwards.
+    /// Frees the index. No key may be added afterwards.
     pub fn finish(&mut self) {
-        self.flush();
         self.index = Index::default();
     }
 
@@ -225,8 +204,14 @@ mod tests {
 
     use proptest::{collection::vec, prelude::any, prop_assert_eq, proptest};
 
-    use super::{BATCH, Counter, Weight};
+    use super::{BATCH, Counter, Entries, Weight};
     use crate::rng::SplitMix64;
+
+    fn add_all(counter: &mut Counter<Weight>, keys: &[&[u8]]) {
+        let mut entries = Entries::default();
+        keys.iter().for_each(|key| entries.push(key, Weight::ONE));
+        counter.add_all(&entries, 0..keys.len());
+    }
 
     #[test]
     fn keys_with_the_same_hash_stay_apart() {
@@ -239,33 +224,33 @@ mod tests {
                 break [earlier, key];
             }
         };
-        counter.add_batch(&[&one], Weight::ONE);
-        counter.add_batch(&[&other, &one, &other], Weight::ONE);
-        counter.add_batch(&[&other], Weight::ONE);
+        add_all(&mut counter, &[&one]);
+        add_all(&mut counter, &[&other, &one, &other]);
+        add_all(&mut counter, &[&other]);
         assert!(counter.entries().iter().eq([(&one[..], Weight::whole(2)), (&other[..], Weight::whole(3))]));
     }
 
     proptest! {
         #[test]
-        fn queued_and_borrowed_batches_count_like_a_list(
-            runs in vec((any::<bool>(), vec(vec(0..3_u8, 0..6), 0..BATCH)), 0..12),
+        fn single_keys_and_batches_count_like_a_list(
+            runs in vec((any::<bool>(), vec(vec(0..3_u8, 0..6), 0..2 * BATCH)), 0..12),
             seed in any::<u64>(),
         ) {
             let (mut counter, mut expected) = (Counter::default(), Vec::<(&[u8], Weight)>::new());
             counter.seed(seed);
-            for (is_borrowed, keys) in &runs {
+            for (is_batch, keys) in &runs {
                 let keys: Vec<&[u8]> = keys.iter().map(Vec::as_slice).collect();
                 for key in &keys {
                     match expected.iter_mut().find(|(known, _)| known == key) {
                         Some((_, sum)) => *sum = sum.plus(Weight::ONE),
                         None => expected.push((key, Weight::ONE)),
                     }
-                    if !is_borrowed {
+                    if !is_batch {
                         counter.add(key, Weight::ONE);
                     }
                 }
-                if *is_borrowed {
-                    counter.add_batch(&keys, Weight::ONE);
+                if *is_batch {
+                    add_all(&mut counter, &keys);
                     counter.reserve(1.5);
                 }
             }

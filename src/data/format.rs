@@ -23,7 +23,6 @@ pub(crate) mod kcat;
 pub(crate) mod multiline;
 pub(crate) mod named;
 pub(crate) mod nested;
-pub(crate) mod plain;
 pub(crate) mod reader;
 pub(crate) mod split;
 pub(crate) mod values;

@@ -4,6 +4,7 @@ use alloc::{
     string::{String, ToString},
     vec::Vec,
 };
+use core::ops::Range;
 
 use super::{
     counter::{Counter, Entries, Tally},
@@ -187,10 +188,10 @@ impl Table {
         }
     }
 
-    /// The length of [`Self::to_bytes`]. While rows wait for their batch, it is an upper bound.
+    /// The length of [`Self::to_bytes`].
     pub(super) fn size(&self) -> usize {
         let names: usize = self.names.iter().map(|name| name.len() + 4).sum();
-        let (rows, key_bytes) = self.rows.max_size();
+        let (rows, key_bytes) = (self.len(), self.rows.entries().bytes.len());
         12 + names + rows * self.row_overhead() + key_bytes + usize::from(self.column_notes.to_byte().is_some())
     }
 
@@ -218,9 +219,7 @@ impl Table {
         if total > Weight::MAX_SUM {
             return Err(Code::WeightTooLarge);
         }
-        let has_room = |table: &Self| table.size() + table.row_overhead() + key.map_or(0, <[u8]>::len) <= TABLE_LIMIT;
-        // A lookup also counts the waiting rows, after which the size is exact.
-        if !has_room(self) && self.find(key).is_none() && !has_room(self) {
+        if self.size() + self.row_overhead() + key.map_or(0, <[u8]>::len) > TABLE_LIMIT && self.find(key).is_none() {
             return Err(Code::TableFull);
         }
         if let Some(key) = key {
@@ -233,27 +232,25 @@ impl Table {
         Ok(())
     }
 
-    /// Adds a batch of rows that have one cell and weigh 1. Near a limit it adds none, and returns `false`.
-    pub(super) fn add_keys(&mut self, keys: &[&[u8]], max_bytes: usize) -> bool {
-        let total = self.total.plus(Weight::whole(keys.len() as u64));
-        let fits =
-            total <= Weight::MAX_SUM && self.size() + self.row_overhead() * keys.len() + max_bytes <= TABLE_LIMIT;
+    /// Adds these rows by their keys. If they might exceed a limit, it adds none and returns `false`.
+    pub(super) fn add_keys(&mut self, keys: &Entries<Weight>, rows: Range<usize>) -> bool {
+        let total = keys.values[rows.clone()].iter().fold(self.total, |total, weight| total.plus(*weight));
+        let fits = total <= Weight::MAX_SUM
+            && self.size() + self.row_overhead() * rows.len() + keys.bytes.len() <= TABLE_LIMIT;
         if fits {
-            self.rows.add_batch(keys, Weight::ONE);
+            self.rows.add_all(keys, rows);
             self.total = total;
         }
         fits
     }
 
-    fn find(&mut self, key: Option<&[u8]>) -> Option<usize> {
-        self.rows.flush();
+    fn find(&self, key: Option<&[u8]>) -> Option<usize> {
         key.map_or(self.null_row, |key| self.rows.find(key))
     }
 
     /// Subtracts from a row's weight, for a retraction in a changelog.
-    pub(super) fn retract(&mut self, bytes: &mut Vec<u8>, ends: &[u32], weight: Weight) {
-        let row = self.find(self.key(bytes, ends));
-        if let Some(sum) = row.and_then(|row| self.rows.value_mut(row)) {
+    pub(super) fn retract(&mut self, key: Option<&[u8]>, weight: Weight) {
+        if let Some(sum) = self.find(key).and_then(|row| self.rows.value_mut(row)) {
             let left = sum.minus(weight);
             self.total = self.total.minus(sum.minus(left));
             *sum = left;

@@ -23,6 +23,18 @@ pub(crate) fn find(text: &[u8], word: &str) -> Option<usize> {
     text.windows(word.len()).position(|part| part == word.as_bytes())
 }
 
+/// Whether all bytes are ASCII, and none is below `lowest`. It tests eight at a time, since keys are too short for a search to pay.
+#[inline]
+pub(crate) fn is_ascii_from(text: &[u8], lowest: u8) -> bool {
+    let Some(last) = text.last_chunk() else { return text.iter().all(|byte| (lowest..0x80).contains(byte)) };
+    let outside = |word: &[u8; 8]| {
+        let word = u64::from_le_bytes(*word);
+        word | word.wrapping_sub(u64::from_le_bytes([lowest; 8]))
+    };
+    let mut words = text.as_chunks().0.iter().chain([last]);
+    words.all(|word| outside(word) & u64::from_le_bytes([0x80; 8]) == 0)
+}
+
 /// Whether R or a spreadsheet has printed this for a missing value. That is certain only among numbers, since `NA` is also a region.
 pub(crate) fn is_na(text: &[u8]) -> bool {
     matches!(text, b"NA" | b"N/A" | b"#N/A")

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
 use super::{
-    Choice, Form, Gatherer, Options, ReadColumn, Reading, SNIFF_LIMIT, Setting, Shape, Sight, Table, json, sniff,
-    warnings,
+    Choice, Form, Gathered, Gatherer, Options, ReadColumn, Reading, SNIFF_LIMIT, Setting, Shape, Sight, Table, json,
+    sniff, warnings,
 };
 use crate::{key::Format, report::label, scenario::table::name_columns};
 
@@ -38,6 +38,9 @@ pub struct Reader {
     sight: Option<Sight>,
     table: Table,
     seen: Option<Table>,
+    /// The further candidate key columns, in file order, and their tables once the input is read.
+    compared: Vec<u32>,
+    others: Vec<Table>,
 }
 
 #[wasm_bindgen]
@@ -87,6 +90,7 @@ impl Reader {
             "base64": shape.coding.base64,
             "keyFormat": table.key_format().map_or("", Format::id),
             "candidates": shape.candidates(),
+            "compared": self.compared,
             "isKeyGuessed": shape.is_key_guessed,
         }))
     }
@@ -101,6 +105,8 @@ impl Reader {
             sight: None,
             table: Table::default(),
             seen: None,
+            compared: Vec::new(),
+            others: Vec::new(),
         }
     }
 
@@ -119,12 +125,19 @@ impl Reader {
         self.sight = Some(Sight { key, partition, offset, time });
     }
 
+    /// Also counts the candidate key columns and the `added` ones, apart from `key`. Call it before [`begin`](Self::begin).
+    pub fn compare(&mut self, key: u32, added: &[u32]) {
+        let is_compared =
+            |place: &u32| *place != key && (self.shape.candidates().contains(place) || added.contains(place));
+        self.compared = (0..self.shape.columns.len() as u32).filter(is_compared).collect();
+    }
+
     /// Starts reading a file of `size` bytes from its first byte, with the selected columns and weight column at these indexes.
     pub fn begin(&mut self, columns: Vec<u32>, weight: Option<u32>, size: f64) {
         self.columns.clone_from(&columns);
         self.weight = weight;
         self.gatherer = Some(Box::new(
-            Gatherer::seeing(&self.shape, &Choice { columns, weight }, self.sight.as_ref())
+            Gatherer::comparing(&self.shape, &Choice { columns, weight }, self.sight.as_ref(), &self.compared)
                 .with_seed(self.seed)
                 .decoding_longs(true)
                 .for_size(size as usize),
@@ -140,19 +153,22 @@ impl Reader {
 
     /// The number of rows read so far.
     pub fn rows(&self) -> u32 {
-        self.gatherer.as_ref().map_or(0, |gatherer| gatherer.so_far().rows_read)
+        self.gatherer.as_ref().map_or(0, |gatherer| gatherer.rows_read())
     }
 
     /// Parses any buffered input, and returns the row counts and diagnostics as JSON; see [`Table::to_json`].
     pub fn finish(&mut self) -> String {
         if let Some(gatherer) = self.gatherer.take() {
-            (self.table, self.seen) = gatherer.finish_seeing();
-            // The numbers that stood beside them when they were chosen.
-            name_columns(&mut self.table.names, self.columns.iter().map(|place| place.saturating_add(1)));
-            if let ([name], [place], true) = (&mut self.table.names[..], &self.columns[..], self.shape.is_table)
-                && name.is_empty()
-            {
-                *name = (place + 1).to_string();
+            Gathered { table: self.table, seen: self.seen, compared: self.others } = gatherer.finish_all();
+            let others = self.others.iter_mut().zip(self.compared.chunks(1));
+            for (table, places) in others.chain([(&mut self.table, &self.columns[..])]) {
+                // The numbers that stood beside them when they were chosen.
+                name_columns(&mut table.names, places.iter().map(|place| place.saturating_add(1)));
+                if let ([name], [place], true) = (&mut table.names[..], places, self.shape.is_table)
+                    && name.is_empty()
+                {
+                    *name = (place + 1).to_string();
+                }
             }
         }
         self.table.to_json()
@@ -179,16 +195,32 @@ impl Reader {
         self.seen.as_ref().map(Table::to_bytes)
     }
 
-    /// The rows, encoded as by [`Table::to_bytes`]. They are written directly to JavaScript memory, since they may fill half of the
-    /// module's.
+    /// The rows, encoded for `Session.give`. They are written directly to JavaScript memory, since they may fill half of the module's.
+    ///
+    /// One table is encoded as by [`Table::to_bytes`]. With compared columns, `CPC1` and the key's position among them come first, and
+    /// each table follows its length.
     pub fn table(&self) -> Uint8Array {
-        let out = Uint8Array::new_with_length(self.table.size() as u32);
+        let key = self.compared.partition_point(|place| Some(place) < self.columns.first());
+        let mut tables: Vec<_> = self.others.iter().collect();
+        tables.insert(key, &self.table);
+        let is_framed = tables.len() > 1;
+        let frame = if is_framed { 8 + 4 * tables.len() } else { 0 };
+        let out = Uint8Array::new_with_length((frame + tables.iter().map(|table| table.size()).sum::<usize>()) as u32);
         let mut end = 0;
-        self.table.pieces(&mut |piece| {
+        let mut write = |piece: &[u8]| {
             let begin = end;
             end += piece.len() as u32;
             out.subarray(begin, end).copy_from(piece);
-        });
+        };
+        if is_framed {
+            write(&[*b"CPC1", (key as u32).to_le_bytes()].concat());
+        }
+        for table in tables {
+            if is_framed {
+                write(&(table.size() as u32).to_le_bytes());
+            }
+            table.pieces(&mut write);
+        }
         out
     }
 }

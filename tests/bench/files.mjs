@@ -1,5 +1,6 @@
 // From the drop of a file to its rendered chart, beside what DuckDB takes to group the same file in the same browser.
 
+import assert from 'node:assert/strict';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,17 +8,17 @@ import { fileURLToPath } from 'node:url';
 
 import { build } from 'esbuild';
 
-import { DUMPS, query, writeDump } from './dumps.mjs';
+import { DUMPS, distinctIn, distinctQuery, query, writeDump } from './dumps.mjs';
 import { peakMemory } from './memory.mjs';
 import { serve } from './server.mjs';
 import { median } from './timing.mjs';
 
 const DUCKDB = ['duckdb-browser-eh.worker.js', 'duckdb-eh.wasm'];
 const PAGE = '<!doctype html><meta charset="utf-8"><title>Bench</title><input type="file">';
-/** An own scenario with both partition counts: in an example, a file gets no chart until one is typed. */
-const SCENARIO = '/#v1:origin=own&a=6&b=8&rows=';
+/** Load charts each candidate key. In an example, a file gets no chart until a partition count is typed. */
+const SCENARIO = '/#v1:origin=own&topics=1&a=12&panel=load&rows=';
 
-/** In the page of ours: milliseconds, and how often the heaviest key comes. */
+/** In the page of ours: milliseconds, and the numbers of distinct keys. */
 const ours = async () => {
   await customElements.whenDefined('co-partition');
   const element = document.querySelector('co-partition');
@@ -31,11 +32,13 @@ const ours = async () => {
   // It is told once the chart is drawn.
   await changed;
   await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-  return { taken: performance.now() - pressed, most: element.report.keys.rows[0].weight };
+  const taken = performance.now() - pressed;
+  const { load: { candidates }, keys: { distinct } } = element.report;
+  return { taken, report: { load: { candidates }, keys: { distinct } } };
 };
 
 /** In the page of theirs, where the database is ready before the press. */
-const theirs = async (sql) => {
+const theirs = async ([sql, check]) => {
   const { AsyncDuckDB, DuckDBDataProtocol, VoidLogger } = await import('/duckdb.js');
   const db = new AsyncDuckDB(new VoidLogger(), new Worker('/duckdb-browser-eh.worker.js'));
   await db.instantiate('/duckdb-eh.wasm');
@@ -45,8 +48,9 @@ const theirs = async (sql) => {
   await new Promise((resolve) => input.addEventListener('change', resolve, { once: true }));
   const pressed = performance.now();
   await db.registerFileHandle('keys', input.files[0], DuckDBDataProtocol.BROWSER_FILEREADER, true);
-  const groups = await connection.query(sql);
-  return { taken: performance.now() - pressed, most: Number(groups.get(0).n) };
+  await connection.query(sql);
+  const taken = performance.now() - pressed;
+  return { taken, distinct: check && (await connection.query(check)).get(0).toArray().map(Number) };
 };
 
 /** Median milliseconds and peak bytes of both, for each dump. `chrome` must have no other large page open. */
@@ -86,13 +90,17 @@ export async function fileTimes(chrome, rounds, { site, dumps = DUMPS } = {}) {
     for (const [name, dump] of Object.entries(dumps)) {
       const [file, mine, other] = [join(folder, 'keys'), [], []];
       await writeDump(file, dump);
+      const columns = dump.groupings.at(-1);
+      const sql = query(dump, columns, 1000);
       for (let round = 0; round < rounds; round++) {
         mine.push(await once(SCENARIO, ours, file));
-        if (dump.needsExtension) continue;
-        other.push(await once('/theirs.html', theirs, file, query(dump, 1000)));
-        if (mine[round].most !== other[round].most) throw new Error(`${mine[round].most} of the heaviest key, and ${other[round].most}`);
+        if (!dump.isJson) other.push(await once('/theirs.html', theirs, file, [sql]));
       }
-      times[name] = { ours: medians(mine), theirs: dump.needsExtension ? null : medians(other) };
+      if (!dump.isJson) {
+        const { distinct } = await once('/theirs.html', theirs, file, [sql, distinctQuery(dump, columns)]);
+        assert.deepEqual(distinctIn(mine[0].report), distinct, name);
+      }
+      times[name] = { columns: columns.length, ours: medians(mine), theirs: dump.isJson ? null : medians(other) };
     }
   } finally {
     await rm(folder, { recursive: true });

@@ -6,9 +6,9 @@ mod comments;
 mod damage;
 mod files;
 mod formats;
+mod large;
 mod layouts;
 mod multiline;
-mod plain;
 mod tables;
 
 use std::{collections::BTreeMap, rc::Rc};

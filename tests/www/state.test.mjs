@@ -7,7 +7,6 @@ import { doubtfulLine } from '../../www/keys/correction.js';
 import { retype } from '../../www/keys/enter.js';
 import { read } from '../../www/keys/read.js';
 import { listedKeys } from '../../www/keys/typed.js';
-import { withCandidates } from '../../www/base/table.js';
 import { addTopic, topicsOf } from '../../www/panels/topic-order.js';
 import { BLANK } from '../../www/state/own.js';
 import { fromLink, linkOf } from '../../www/state/scenario.js';
@@ -388,13 +387,15 @@ test('moving through a replay is no undo step, and stays inside a preview', () =
 
 test('candidates that are counted later reach every step of the history, and add none', async () => {
   const blob = new Blob(['order,region\no-1,eu\no-2,eu\no-3,us\n']);
-  const [order, region] = await Promise.all(
-    [0, 1].map(async (column) => (await read(blob, { columns: [column], weight: null }, Infinity, () => {})).bytes),
+  const [order, both] = await Promise.all(
+    [undefined, [1]].map(
+      async (added) => (await read(blob, { columns: [0], weight: null, added }, Infinity, () => {})).bytes,
+    ),
   );
   const page = new Page('v1:origin=own&topics=1&a=6&panel=load&rows=');
   page.actions.take({ kind: 'table', bytes: order });
   page.do().do(edit('a', '4'));
-  page.do({ type: 'extend', table: order, extended: withCandidates([order, region], 0) });
+  page.do({ type: 'extend', table: order, extended: both });
   page.do({ type: 'undo' });
   assert.deepEqual([page.report.settings.a.partitions, page.report.settings.candidates], [6, ['order', 'region']]);
   assert.deepEqual(page.do(edit('a.key', 'region')).keyNames, ['eu', 'us']);

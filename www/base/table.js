@@ -8,31 +8,6 @@ const NULL = 2 ** 31;
 /** Whether bytes begin with these letters. @param {Uint8Array} bytes @param {string} letters */
 export const begins = (bytes, letters) => String.fromCharCode(...bytes.subarray(0, letters.length)) === letters;
 
-/** Candidate key columns as one table. @param {Uint8Array[]} tables @param {number} key the index of the chosen one */
-export function withCandidates(tables, key) {
-  const bytes = new Uint8Array(tables.reduce((sum, table) => sum + 4 + table.length, 8));
-  const view = new DataView(bytes.buffer);
-  new TextEncoder().encodeInto(CANDIDATES, bytes);
-  view.setUint32(4, key, true);
-  let at = 8;
-  for (const table of tables) {
-    view.setUint32(at, table.length, true);
-    bytes.set(table, at + 4);
-    at += 4 + table.length;
-  }
-  return bytes;
-}
-
-/** The tables in bytes from `withCandidates`, without copying them. @param {Uint8Array} bytes */
-export function candidatesIn(bytes) {
-  if (!begins(bytes, CANDIDATES)) return [bytes];
-  const view = new DataView(bytes.buffer, bytes.byteOffset);
-  const tables = [];
-  for (let at = 8; at < bytes.length; at += 4 + view.getUint32(at, true))
-    tables.push(bytes.subarray(at + 4, at + 4 + view.getUint32(at, true)));
-  return tables;
-}
-
 /** The rows of one table. A null key's cell is `null`. @param {Uint8Array} bytes */
 export function rowsIn(bytes) {
   const view = new DataView(bytes.buffer, bytes.byteOffset);

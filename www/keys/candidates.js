@@ -1,9 +1,8 @@
-// The columns of a table that are compared as its key. Each is counted in a pass of its own.
+// The columns of a table that are compared as its key.
 
-import { candidatesIn, withCandidates } from '../base/table.js';
 import { placeOf } from './columns.js';
 
-/** @typedef {{blob: Blob, options: import('./read.js').Known, shape: import('./read.js').Shape, table: import('./read.js').Table, added?: number[]}} Source */
+/** @typedef {{blob: Blob, options: import('./read.js').Known, shape: import('./read.js').Shape, table: import('./read.js').Table}} Source */
 
 /** Makes the candidate of this name the import's key, without reading it again. @param {import('./import.js').Import} current @param {string} name */
 export function selectCandidate(current, name) {
@@ -18,51 +17,43 @@ export function selectCandidate(current, name) {
 
 export class CandidateColumns {
   #source;
-  /** The columns in `bytes`, in file order. @type {number[]} */
+  /** The columns in `bytes`. */
   #counted;
-  /** The columns that are still to be counted. @type {Set<number>} */
-  #pending;
+  /** The columns that are still to be counted. @type {number[]} */
+  #pending = [];
 
-  /** @param {Source} source `table` is that of the key column */
+  /** @param {Source} source */
   constructor(source) {
-    const { shape, table, added = [] } = (this.#source = source);
-    const { columns, weight } = shape.proposal;
-    // Since they were added, the file may have been read with another weight, or as records.
-    const kept = shape.sight ? [] : added.filter((place) => place !== weight && place < shape.columns.length);
-    this.#counted = columns;
-    this.#pending = new Set([...table.candidates, ...kept].filter((place) => !columns.includes(place)));
+    this.#source = source;
+    this.#counted = [...source.shape.proposal.columns, ...source.table.compared];
     /** The counted columns, encoded for the engine. */
-    this.bytes = table.bytes;
+    this.bytes = source.table.bytes;
   }
 
   get isPending() {
-    return this.#pending.size > 0;
+    return this.#pending.length > 0;
   }
 
   /** Whether a column is counted, or will be. @param {number} place */
   has(place) {
-    return this.#counted.includes(place) || this.#pending.has(place);
+    return this.#counted.includes(place) || this.#pending.includes(place);
   }
 
   /** @param {number} place */
   add(place) {
-    if (!this.has(place)) this.#pending.add(place);
+    if (!this.has(place)) this.#pending.push(place);
   }
 
-  /** Adds a pending column to `bytes`. After a failure, none is pending. @param {import('./reader.js').DataReader} reader @param {AbortSignal} signal */
-  async countNext(reader, signal) {
-    const { blob, options, shape } = this.#source;
-    const [[place], { columns, weight }] = [this.#pending, shape.proposal];
+  /** Reads the file again with the pending columns. After a failure, none is pending. @param {import('./reader.js').DataReader} reader @param {AbortSignal} signal */
+  async count(reader, signal) {
+    const [{ blob, options, shape }, added] = [this.#source, [...this.#counted, ...this.#pending]];
     try {
-      const { bytes } = await reader.read(blob, { known: options, columns: [place], weight }, { signal });
+      const { bytes } = await reader.read(blob, { ...shape.proposal, known: options, added }, { signal });
       signal.throwIfAborted();
-      const tables = candidatesIn(this.bytes);
-      this.#counted = [...this.#counted, place].sort((one, other) => one - other);
-      tables.splice(this.#counted.indexOf(place), 0, bytes);
-      this.bytes = withCandidates(tables, this.#counted.indexOf(columns[0]));
-      this.#pending.delete(place);
+      [this.bytes, this.#counted] = [bytes, added];
+      this.#pending = this.#pending.filter((place) => !added.includes(place));
     } catch (error) {
-      this.#pending.clear();
+      this.#pending = [];
       throw error;
     }
   }

@@ -108,8 +108,9 @@ export function applyLines(actions, next, text, { notes, warnings }) {
   Object.assign(next, { joined, hadRejected, key: '', previous: actions.report() });
 }
 
-/** @param {Actions} actions @param {Read} next @param {Uint8Array} bytes its table, with the candidates that are counted @param {boolean} hasCandidates */
-export function applyTable(actions, next, bytes, hasCandidates) {
+/** @param {Actions} actions @param {Read} next */
+export function applyTable(actions, next) {
+  const { bytes, compared } = next.table;
   const { shape, joined: earlier, hadRejected = hasRejected(actions) } = next;
   const [place, second] = shape.proposal.columns;
   // A topic without a key column uses the first. A chosen one is named, so that a link without its data asks for the same.
@@ -117,7 +118,7 @@ export function applyTable(actions, next, bytes, hasCandidates) {
   const isNamed = isChosen || next.extra?.some((other) => other < place);
   const key = isNamed ? shape.columns[place].name || String(place + 1) : '';
   const [previous, isOwn, isReread] = [actions.current().report, !actions.isExample(), next.key !== undefined];
-  const column = key === next.key && !hasCandidates ? null : key;
+  const column = key === next.key && compared.length === 0 ? null : key;
   const asked = isReread ? (earlier ? 'add' : 'replace') : next.asked;
   // An example gives way to one topic. A second sample may be another topic's or belong with the first, so the user is asked.
   const topic = !isOwn ? 'a' : (next.topic?.id ?? (previous?.evidence.a ? null : 'a'));

@@ -56,7 +56,10 @@ export async function readTable(reader, next, isRedis, job) {
     .filter((place) => next.extra?.includes(place) && !keys.includes(place))
     .slice(0, MAX_COLUMNS - keys.length);
   const columns = [...shape.columns.keys()].filter((place) => keys.includes(place) || extra.includes(place));
-  const table = await reader.read(next.blob, { known: next.options, columns, weight, sight }, job);
+  // Since they were added, the file may have been read with another weight, or as records.
+  const added = (sight ? [] : (next.added ?? [])).filter((place) => place !== weight);
+  const wanted = { known: next.options, columns, weight, sight, added: columns.length === 1 ? added : undefined };
+  const table = await reader.read(next.blob, wanted, job);
   job.signal.throwIfAborted();
   if (next.isSheet) table.reading = JSON.stringify({ ...JSON.parse(table.reading), form: 'workbook' });
   return Object.assign(next, { shape, table, extra });

@@ -33,8 +33,6 @@ import { areKeys } from './typed.js';
 
 /** The kinds of input that arrive as link fields. */
 const OUTPUT = ['cluster-output', 'configuration', 'redis-command'];
-/** Of a larger file, the key is shown first, and the other candidates are counted once Load is open. */
-const MAX_EAGER_BYTES = 2_000_000;
 
 /** Changes when the keys do, as after typing, a preset or undo. @param {Report} report */
 const fingerprintOf = ({ link, settings }) =>
@@ -161,7 +159,7 @@ export class Importer {
       const isDamaged = table.warnings.some(({ confirm }) => confirm.some((setting) => 'damaged' in setting));
       const isPlain = isText && !isDamaged && !table.seen && !table.keyFormat && found.extracted === undefined;
       const isOverruled = isPlain && overrulesReader(text, shape, table);
-      if (!isOverruled && !(isPlain && isTyped(text, shape, table))) return this.#apply(read, signal);
+      if (!isOverruled && !(isPlain && isTyped(text, shape, table))) return this.#apply(read);
       const guess = isOverruled && overruledGuess(table);
       // Typed lines may omit their weight, and the key list reports their errors itself.
       const isMixed =
@@ -235,7 +233,7 @@ export class Importer {
   async reread(changes, extra) {
     if (!this.#import) return;
     const next = withOptions(this.#import, changes, extra);
-    await this.#run(next, async (signal) => this.#apply(await this.#read(next, signal), signal));
+    await this.#run(next, async (signal) => this.#apply(await this.#read(next, signal)));
   }
 
   /** Counts a column as a further candidate key. @param {number} place */
@@ -328,12 +326,9 @@ export class Importer {
     }
   }
 
-  /** Counts the candidates once they are needed, and takes over the one that the user selects. @param {Report} report */
+  /** Takes over the candidate that the user selects. @param {Report} report */
   #followCandidates({ settings }) {
-    const { current } = this;
-    if (!current || this.#job) return;
-    if (settings.panel === 'load') this.#countCandidates(current);
-    if (settings.candidates) selectCandidate(current, settings.columns[0]);
+    if (this.current && !this.#job && settings.candidates) selectCandidate(this.current, settings.columns[0]);
   }
 
   /** Starts to count the candidates that are still missing. @param {Import} current */
@@ -343,12 +338,12 @@ export class Importer {
     this.#actions.pending(this.#extend(current, current.candidates, signal));
   }
 
-  /** Gives the scenario each candidate as soon as it is counted. @param {Import} current @param {CandidateColumns} candidates @param {AbortSignal} signal */
+  /** Gives the scenario the added candidates once they are counted. @param {Import} current @param {CandidateColumns} candidates @param {AbortSignal} signal */
   async #extend(current, candidates, signal) {
     try {
       while (candidates.isPending) {
         const table = candidates.bytes;
-        await candidates.countNext(this.#reader, signal);
+        await candidates.count(this.#reader, signal);
         if (this.current === current)
           Object.assign(current, { previous: this.#actions.report(), fingerprint: undefined });
         this.#actions.send({ type: 'extend', table, extended: candidates.bytes });
@@ -396,16 +391,12 @@ export class Importer {
     return readTable(this.#reader, next, next.isRedis || this.#isOnRedis, { signal, progress });
   }
 
-  /** @param {import('./import-apply.js').Read} next @param {AbortSignal} signal */
-  async #apply(next, signal) {
+  /** @param {import('./import-apply.js').Read} next */
+  #apply(next) {
     const { shape, table } = next;
     if (table.rowsRead === 0) return;
     const isAlone = !next.extra?.length && shape.proposal.columns.length === 1;
-    const candidates = isAlone ? new CandidateColumns({ ...next }) : undefined;
-    const hasCandidates = Boolean(candidates?.isPending);
-    if (next.blob.size <= MAX_EAGER_BYTES)
-      while (candidates?.isPending) await candidates.countNext(this.#reader, signal);
-    next.candidates = candidates;
-    applyTable(this.#actions, next, (candidates ?? table).bytes, hasCandidates);
+    next.candidates = isAlone ? new CandidateColumns({ ...next }) : undefined;
+    applyTable(this.#actions, next);
   }
 }

@@ -1,14 +1,18 @@
 //! Reads a file of keys or records, in any format that the page reads.
 
 use std::hash::{BuildHasher, Hasher, RandomState};
+use std::io::Read;
 use std::rc::Rc;
 
 use copartition::builder::{Defaults, Keys};
-use copartition::data::{self, Choice, Code, Form, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape, WarningKind};
+use copartition::data::{
+    self, Choice, Code, Form, Gathered, Gatherer, Note, Options, Reading, SNIFF_LIMIT, Shape, WarningKind,
+};
 use copartition::report::{Origin, label};
 use copartition::say::{SaidReading, Words};
 use copartition::scenario::{Panel, Seen, Table};
 
+use super::blocks::{self, BLOCK_BYTES};
 use super::nearest::{nearest, plain, with_names};
 use super::packed::Inside;
 use super::request::Request;
@@ -16,9 +20,6 @@ use super::source::Source;
 use super::warnings::{Kind, Warnings};
 use crate::output::terminal;
 use crate::{Result, args};
-
-/// So much is read at once.
-const PIECE: usize = 1 << 18;
 
 /// Reads a file to its end, and describes on stderr how it was read. Fields such as `a.key` name columns of the first file.
 pub fn read(
@@ -30,33 +31,29 @@ pub fn read(
     warnings: &mut Warnings,
 ) -> Result<Keys> {
     let words = &request.words;
-    let mut piece = Vec::new();
-    file.piece(SNIFF_LIMIT, &mut piece)?;
+    let mut head = Vec::new();
+    file.piece(SNIFF_LIMIT, &mut head)?;
     let mut options = options(request, args)?;
-    if file.sheet.is_some() && !piece.is_empty() {
+    if file.sheet.is_some() && !head.is_empty() {
         options.form.get_or_insert(Form::Delimited(b','));
     }
-    let (shape, choice) = select_columns(&piece, options, is_first, request)?;
-    // Nobody can make keys that collide where nobody knows how they are hashed.
-    let secret = RandomState::new().build_hasher().finish();
-    let mut gatherer = Gatherer::seeing(&shape, &choice, shape.sight().as_ref())
-        .with_seed(secret)
-        .for_size(source.size())
-        .decoding_longs(!request.sets("a.format"));
+    let (shape, choice) = select_columns(&head, options, is_first, request)?;
     let is_compared = is_first && request.builder.settings().view.panel == Panel::Load && choice.columns.len() == 1;
     let candidates = if is_compared { shape.candidates() } else { &[] };
     let key = candidates.iter().position(|column| choice.columns == [*column]);
-    let compared: Vec<_> = candidates.iter().filter(|column| key.is_some() && choice.columns != [**column]).collect();
-    let alone = |column: &u32| Gatherer::new(&shape, &Choice { columns: vec![*column], weight: choice.weight });
-    let mut others: Vec<_> =
-        compared.iter().map(|column| alone(column).with_seed(secret).for_size(source.size())).collect();
-    while !piece.is_empty() {
-        for gatherer in others.iter_mut().chain([&mut gatherer]) {
-            piece.chunks(PIECE).for_each(|chunk| gatherer.feed(chunk));
-        }
-        file.piece(PIECE, &mut piece)?;
+    let compared: Vec<_> = candidates.iter().copied().filter(|one| key.is_some() && choice.columns != [*one]).collect();
+    // Nobody can make keys that collide where nobody knows how they are hashed.
+    let secret = RandomState::new().build_hasher().finish();
+    let mut gatherer = Gatherer::comparing(&shape, &choice, shape.sight().as_ref(), &compared)
+        .with_seed(secret)
+        .for_size(source.size())
+        .decoding_longs(!request.sets("a.format"));
+    if head.len() < SNIFF_LIMIT {
+        gatherer.feed(&head);
+    } else {
+        file.read_rest(|rest| blocks::feed(&mut gatherer, head.chain(rest), BLOCK_BYTES, blocks::threads()))?;
     }
-    let (mut table, seen) = gatherer.finish_seeing();
+    let Gathered { mut table, seen, compared: others } = gatherer.finish_all();
     let is_fatal = |code: &Code| code.id().starts_with("file-") && *code != Code::Empty;
     if let Some(note) = table.notes.iter().find(|note| is_fatal(&note.code)) {
         return Err(self::note(note, words).into());
@@ -102,9 +99,8 @@ pub fn read(
         Table::from(table)
     };
     let format = table.key_format();
-    let finish = |(other, column): (Gatherer, &u32)| {
-        let mut table = other.finish();
-        table.names = vec![names[*column as usize].clone()];
+    let finish = |(mut table, column): (data::Table, u32)| {
+        table.names = vec![names[column as usize].clone()];
         rows(table)
     };
     let mut columns: Vec<_> = others.into_iter().zip(compared).map(finish).collect();

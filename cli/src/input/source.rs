@@ -47,10 +47,10 @@ impl Source {
     }
 
     /// Opens the input. With `hints`, a silent stdin gets a note in that language.
-    pub fn open(&self, hints: Option<&Words>) -> io::Result<Box<dyn Read>> {
+    pub fn open(&self, hints: Option<&Words>) -> io::Result<Box<dyn Read + Send>> {
         Ok(match (self, hints) {
             (Self::File(path), _) => Box::new(File::open(path)?),
-            (Self::Stdin, None) => Box::new(io::stdin().lock()),
+            (Self::Stdin, None) => Box::new(io::stdin()),
             (Self::Stdin, Some(words)) => Box::new(wait_for_stdin(words)?),
         })
     }
@@ -71,8 +71,8 @@ impl Source {
 }
 
 /// Waits for the first byte, with a hint if the command would otherwise seem to hang.
-fn wait_for_stdin(words: &Words) -> io::Result<impl Read + use<>> {
-    let mut stdin = io::stdin().lock();
+fn wait_for_stdin(words: &Words) -> io::Result<io::Stdin> {
+    let stdin = io::stdin();
     if stdin.is_terminal() {
         terminal::note(&words.text("cli.typeKeys"));
         return Ok(stdin);
@@ -85,6 +85,6 @@ fn wait_for_stdin(words: &Words) -> io::Result<impl Read + use<>> {
             terminal::note(&hint);
         }
     })?;
-    stdin.fill_buf()?;
+    stdin.lock().fill_buf()?;
     Ok(stdin)
 }

@@ -3,11 +3,12 @@
 use crate::{
     data::{
         model::Code,
-        text::cells::{Cell, Cells, Empty},
+        text::cells::{Cell, Cells, Empty, Fields},
     },
     key::encoded::base64,
 };
 
+#[derive(Clone)]
 pub(super) struct KeyDecoder {
     key: usize,
     base64: bool,
@@ -21,10 +22,10 @@ impl KeyDecoder {
     }
 
     /// The same row with its key decoded.
-    pub(super) fn decode(&mut self, cells: &Cells) -> Result<&Cells, Code> {
+    pub(super) fn decode(&mut self, cells: Fields) -> Result<Fields<'_>, Code> {
         let is_null = self.null_flag.is_some_and(|flag| cells.text(flag) == b"true");
         self.decoded.clear();
-        for place in 0..cells.count {
+        for place in 0..cells.count() {
             match cells.get(place) {
                 _ if place == self.key && is_null => self.decoded.push(b"", Empty::Null),
                 Cell::Text(text)
@@ -34,9 +35,9 @@ impl KeyDecoder {
                 {
                     self.decoded.push(&base64(text).map_err(|_| Code::NotBase64)?, Empty::Text);
                 }
-                _ => self.decoded.push(cells.text(place), cells.empty.get(place).copied().unwrap_or(Empty::Null)),
+                _ => self.decoded.push(cells.text(place), cells.empty(place)),
             }
         }
-        Ok(&self.decoded)
+        Ok(self.decoded.of(b""))
     }
 }

@@ -7,10 +7,10 @@ use alloc::{
 
 use crate::{
     data::{
-        counter::{Counter, Tally},
+        counter::{Counter, Entries, Tally},
         table::{NULL, TABLE_LIMIT, Table},
         text::{
-            cells::{Cell, Cells},
+            cells::{Cell, Fields},
             lossy,
             time::{moment, whole},
             unlabelled,
@@ -37,30 +37,32 @@ impl Tally for Records {
     }
 }
 
-pub(super) struct Partitions {
+/// The records of a block that have a partition, in the order of the input.
+#[derive(Clone)]
+pub(super) struct Observations {
     /// The key, partition, offset and time columns, each with the label in front of its values.
     columns: [Option<(usize, String)>; 4],
     /// By partition (4 bytes), whether the key is null (1 byte), and key.
-    pairs: Counter<Records>,
-    buffer: Vec<u8>,
+    pairs: Entries<Records>,
     /// The first partition that is no number.
     unread: Option<String>,
 }
 
-impl Partitions {
+impl Observations {
     pub(super) fn new(columns: [Option<(usize, String)>; 4]) -> Self {
-        Self { columns, pairs: Counter::default(), buffer: Vec::new(), unread: None }
+        Self { columns, pairs: Entries::default(), unread: None }
     }
 
-    pub(super) fn seed(&mut self, seed: u64) {
-        self.pairs.seed(seed);
+    pub(super) fn clear(&mut self) {
+        self.pairs.truncate(0);
+        self.unread = None;
     }
 
     /// Adds a record, if it has a partition.
-    pub(super) fn add(&mut self, cells: &Cells, weight: Weight, is_null: &dyn Fn(&[u8], usize) -> bool) {
+    pub(super) fn add(&mut self, fields: Fields, weight: Weight, is_null: impl Fn(&[u8], usize) -> bool) {
         let text = |column: usize| {
             let (place, label) = self.columns.get(column)?.as_ref()?;
-            match cells.get(*place) {
+            match fields.get(*place) {
                 Cell::Text(text) => Some(unlabelled(text, label)).filter(|text| !is_null(text, *place)),
                 Cell::Null | Cell::Missing => None,
             }
@@ -72,15 +74,38 @@ impl Partitions {
                 self.unread.take().or_else(|| text(1).filter(|text| !text.trim_ascii().is_empty()).map(lossy));
             return;
         };
-        self.buffer.clear();
-        self.buffer.extend((partition as u32).to_le_bytes());
-        self.buffer.push(key.is_none().into());
-        self.buffer.extend_from_slice(key.unwrap_or_default());
-        let (rows, bytes) = self.pairs.max_size();
-        // A sample of this size needs no further pairs.
-        if bytes + rows * size_of::<Records>() < TABLE_LIMIT || self.pairs.find(&self.buffer).is_some() {
-            let spans = [number(2), text(3).and_then(moment)].map(|value| value.map(|value| [value; 2]));
-            self.pairs.add(&self.buffer, Records { weight, spans });
+        let spans = [number(2), text(3).and_then(moment)].map(|value| value.map(|value| [value; 2]));
+        self.pairs.bytes.extend((partition as u32).to_le_bytes());
+        self.pairs.bytes.push(key.is_none().into());
+        self.pairs.push(key.unwrap_or_default(), Records { weight, spans });
+    }
+}
+
+/// All records so far, by key and partition.
+#[derive(Default)]
+pub(super) struct Partitions {
+    pairs: Counter<Records>,
+    /// The first partition that is no number.
+    unread: Option<String>,
+}
+
+impl Partitions {
+    pub(super) fn seed(&mut self, seed: u64) {
+        self.pairs.seed(seed);
+    }
+
+    pub(super) fn add(&mut self, block: &Observations) {
+        self.unread = self.unread.take().or_else(|| block.unread.clone());
+        let size = |pairs: &Entries<Records>| pairs.bytes.len() + pairs.values.len() * size_of::<Records>();
+        let rows = 0..block.pairs.values.len();
+        if size(self.pairs.entries()) + size(&block.pairs) < TABLE_LIMIT {
+            return self.pairs.add_all(&block.pairs, rows);
+        }
+        for (pair, records) in block.pairs.iter() {
+            // A sample of this size needs no further pairs.
+            if size(self.pairs.entries()) < TABLE_LIMIT || self.pairs.find(pair).is_some() {
+                self.pairs.add(pair, records);
+            }
         }
     }
 

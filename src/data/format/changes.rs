@@ -6,7 +6,7 @@ use super::{json::Json, nested::members, values::length};
 use crate::data::{
     model::{ChangeFormat, Code},
     text::{
-        cells::{Cell, Cells, Empty},
+        cells::{Cell, Cells, Fields},
         find,
     },
 };
@@ -44,6 +44,7 @@ pub(crate) fn is_column(name: &str) -> bool {
 }
 
 /// Reads each changed row of an event as a record.
+#[derive(Clone)]
 pub(super) struct Changes {
     format: ChangeFormat,
     /// For each wanted field, where to find it in an event that lacks it.
@@ -75,7 +76,7 @@ impl Changes {
         event: &[u8],
         json: &mut Json,
         cells: &mut Cells,
-        row: &mut dyn FnMut(&Cells),
+        row: &mut dyn FnMut(Fields),
     ) -> Result<bool, Code> {
         let event = event.trim_ascii();
         if event == b"null" || event.ends_with(b"\"payload\":null}") && members(event).len() == 2 {
@@ -85,30 +86,26 @@ impl Changes {
             return read_batch(event, json, cells, row);
         }
         json.value(event, &mut self.parsed)?;
-        let is_placeholder = |(place, &fallback): (usize, &usize)| {
-            fallback != place
-                && self.parsed.get(place) == Cell::Missing
-                && matches!(self.parsed.get(fallback), Cell::Null | Cell::Text(b"" | b"0" | b"false"))
-        };
-        // With PostgreSQL's default replica identity, a delete has real values only in the primary key.
-        if self.fallbacks.iter().enumerate().any(is_placeholder) && find(event, "\"postgresql\"").is_some() {
-            return Ok(false);
-        }
+        let parsed = self.parsed.of(event);
         cells.clear();
         for (place, &fallback) in self.fallbacks.iter().enumerate() {
-            match self.parsed.get(if self.parsed.get(place) == Cell::Missing { fallback } else { place }) {
-                Cell::Text(text) => cells.push(text, Empty::Text),
-                Cell::Null => cells.push(b"", Empty::Null),
-                Cell::Missing => cells.push(b"", Empty::Missing),
+            let source = if parsed.get(place) == Cell::Missing { fallback } else { place };
+            cells.push(parsed.text(source), parsed.empty(source));
+            cells.faults.extend(parsed.faults().iter().filter(|(at, _)| *at == source).map(|(_, code)| (place, *code)));
+            // With PostgreSQL's default replica identity, a delete has real values only in the primary key.
+            let is_default =
+                source != place && matches!(parsed.get(source), Cell::Null | Cell::Text(b"" | b"0" | b"false"));
+            if is_default && find(event, "\"postgresql\"").is_some() {
+                cells.faults.push((place, None));
             }
         }
-        row(cells);
+        row(cells.of(b""));
         Ok(true)
     }
 }
 
 /// Reads each item of `data` as if it were the only row of its event, whose column types and old values are skipped.
-fn read_batch(event: &[u8], json: &mut Json, cells: &mut Cells, row: &mut dyn FnMut(&Cells)) -> Result<bool, Code> {
+fn read_batch(event: &[u8], json: &mut Json, cells: &mut Cells, row: &mut dyn FnMut(Fields)) -> Result<bool, Code> {
     let members = members(event);
     let data = members.iter().find(|(name, _)| *name == b"data").and_then(|(_, value)| value.strip_prefix(b"["));
     let is_shared = |(name, value): &&(&[u8], &[u8])| {
@@ -121,8 +118,9 @@ fn read_batch(event: &[u8], json: &mut Json, cells: &mut Cells, row: &mut dyn Fn
     let (mut rest, mut has_rows) = (data.unwrap_or_default().trim_ascii_start(), false);
     while let Some(len) = length(rest).filter(|_| rest.starts_with(b"{")) {
         let (item, after) = rest.split_at(len);
-        json.value(&[b"{\"data\":", item, &shared, b"}"].concat(), cells)?;
-        row(cells);
+        let event = [b"{\"data\":", item, &shared, b"}"].concat();
+        json.value(&event, cells)?;
+        row(cells.of(&event));
         has_rows = true;
         rest = after.trim_ascii_start().strip_prefix(b",").unwrap_or_default().trim_ascii_start();
     }

@@ -1,17 +1,17 @@
-//! CSV, TSV and the like.
+//! CSV, TSV and the like, as in RFC 4180. A quote is special only at the start of a field.
 //!
-//! `csv-core` takes fields out of their quotes. It takes any bytes, so a quote that never closes would swallow the lines
-//! after it; [`Delimited::record`] therefore holds each row with quotes against the bytes it came from.
+//! The tokenizer visits only separators, quotes and line ends, and copies only the fields that have a doubled quote.
 
 // Manual: Files | Lines, CSV, copied cells, NDJSON and JSON, in UTF-8, or UTF-16 with a byte order mark, also as `.gz`
 
 use alloc::vec::Vec;
 
-use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
-
-use crate::data::{
-    model::{Dialect, Form, ROW_LIMIT},
-    text::cells::{Cells, Empty, raw_fields},
+use crate::{
+    data::{
+        model::{Dialect, Form, ROW_LIMIT},
+        text::cells::{Cells, Empty, raw_fields},
+    },
+    scan::Found,
 };
 
 /// The dialect of delimited lines.
@@ -33,115 +33,111 @@ pub(crate) fn dialect(separator: u8, lines: &[&[u8]]) -> Dialect {
     }
 }
 
-/// Corrects the cells of a row for what `csv-core` has no option for.
-pub(crate) fn adjust(dialect: &Dialect, row: &[u8], cells: &mut Cells) {
-    if let (Form::Delimited(separator), true) = (dialect.form, dialect.is_padded) {
-        cells.clear();
-        for field in raw_fields(row, separator) {
-            match if cells.count == 0 { field } else { field.trim_ascii_start() } {
-                [b'"', text @ .., b'"'] => {
-                    let parts: Vec<_> = text.split(|byte| *byte == b'"').step_by(2).collect();
-                    cells.push(&parts.join(&b'"'), Empty::Text);
-                }
-                text => cells.push(text, Empty::Null),
-            }
-        }
-    }
-    if dialect.is_all_quoted {
-        for place in 0..cells.empty.len() {
-            if cells.text(place).is_empty() {
-                cells.empty[place] = Empty::Null;
-            }
-        }
-    }
-}
-
+#[derive(Clone, Copy)]
 pub(crate) struct Delimited {
     separator: u8,
-    reader: Reader,
+    is_padded: bool,
+    /// What `""` is.
+    quoted_empty: Empty,
 }
 
 /// A row that was found.
 pub(crate) struct Record {
-    /// How many bytes it has, without the line end.
+    /// Its length, without the line end.
     pub(crate) len: usize,
-    /// Whether it has quotes, and so may hold line ends.
-    pub(crate) quoted: bool,
+    /// Whether a quoted field has a line break.
+    pub(crate) is_multiline: bool,
     /// Whether each quote closes where a field ends.
     pub(crate) closed: bool,
 }
 
+type Special<'a> = Found<'a, 3>;
+
 impl Delimited {
-    pub(crate) fn new(separator: u8) -> Self {
-        let mut new = Self { separator, reader: ReaderBuilder::new().delimiter(separator).build() };
-        new.reset();
-        new
+    pub(crate) const fn new(separator: u8) -> Self {
+        Self { separator, is_padded: false, quoted_empty: Empty::Text }
     }
 
-    /// Forgets the row that it is in.
-    pub(crate) fn reset(&mut self) {
-        self.reader.reset();
-        // It would skip a byte order mark in front of its first bytes. The file's is gone, and others are text.
-        self.reader.read_record(b"\n", &mut [0], &mut [0]);
+    pub(crate) const fn with_dialect(self, dialect: &Dialect) -> Self {
+        let quoted_empty = if dialect.is_all_quoted { Empty::Null } else { Empty::Text };
+        Self { is_padded: dialect.is_padded, quoted_empty, ..self }
     }
 
-    /// The row at the beginning of this text, or `None` where it is not complete.
-    pub(crate) fn record(&mut self, text: &[u8], last: bool, cells: &mut Cells) -> Option<Record> {
-        let mut rest = text.get(..ROW_LIMIT + 2).unwrap_or(text);
-        let last = last && rest.len() == text.len();
-        let (mut read, mut written, mut count) = (0, 0, 0);
-        let at_end = loop {
-            if cells.bytes.len() <= written {
-                cells.bytes.resize(2 * written + 256, 0);
-            }
-            if cells.ends.len() <= count {
-                cells.ends.resize(2 * count + 16, 0);
-            }
-            let (Some(bytes), Some(ends)) = (cells.bytes.get_mut(written..), cells.ends.get_mut(count..)) else {
-                return None;
-            };
-            let at_end = rest.is_empty();
-            let (result, nin, nout, nends) = self.reader.read_record(rest, bytes, ends);
-            (read, written, count) = (read + nin, written + nout, count + nends);
-            rest = rest.get(nin..).unwrap_or_default();
-            match result {
-                ReadRecordResult::Record => break at_end,
-                ReadRecordResult::End => return None,
-                // An empty text would tell it that this is the end.
-                _ if rest.is_empty() && !last => {
-                    self.reset();
-                    return None;
+    /// The row at the start of this text, or `None` if it is not complete. `last` says that no text follows.
+    pub(crate) fn record(self, text: &[u8], last: bool, cells: &mut Cells) -> Option<Record> {
+        let (text, last) =
+            text.get(..ROW_LIMIT + 2).map_or((text, last), |start| (start, last && start.len() == text.len()));
+        let mut special = Special::new(text, [[self.separator; 2], [b'"'; 2], [b'\n', b'\r']]);
+        let mut record = Record { len: 0, is_multiline: false, closed: true };
+        let mut start = 0;
+        cells.clear();
+        loop {
+            let quoted = (text.get(start) == Some(&b'"')).then(|| closing_quote(text, &mut special, &mut record));
+            let is_end = |byte: u8| byte == self.separator || byte == b'\n' || byte == b'\r';
+            let end = special.find(|at| is_end(text[*at])).or(last.then_some(text.len()))?;
+            match quoted {
+                None => cells.push_range(start..end, Empty::Null),
+                Some(Some((close, false))) if close + 1 == end => {
+                    cells.push_range(start + 1..close, self.empty(close == start + 1));
                 }
-                _ => {}
+                Some(Some((close, true))) if close + 1 == end => self.push_unescaped(&text[start + 1..close], cells),
+                Some(_) => {
+                    record.closed = false;
+                    cells.push_range(start..end, Empty::Text);
+                }
             }
-        };
-        cells.count = count;
-        cells.empty.clear();
-        let raw = text.get(..read).unwrap_or_default();
-        let content = raw.get(..if at_end { read } else { read.saturating_sub(1) }).unwrap_or_default();
-        let whole = |closed, quoted| Some(Record { len: content.len(), quoted, closed });
-        // Nothing but the separators is missing: there were no quotes to take off.
-        if content.len() + 1 == written + count { whole(true, false) } else { whole(self.closes(content, cells), true) }
+            if text.get(end) != Some(&self.separator) {
+                record.len = end;
+                break;
+            }
+            start = end + 1;
+        }
+        Some(record)
     }
 
-    /// Whether these fields are what stands in this row when each quoted one begins and ends with its quote.
-    fn closes(&self, content: &[u8], cells: &mut Cells) -> bool {
-        let mut at = 0;
-        for place in 0..cells.count {
-            let text = cells.text(place);
-            let quoted = content.get(at) == Some(&b'"');
-            let doubled = || text.iter().map(|&byte| usize::from(byte == b'"')).sum::<usize>();
-            at += text.len() + if quoted { doubled() + 2 } else { 0 };
-            if quoted && content.get(at - 1) != Some(&b'"') {
-                return false;
-            }
-            let is_last = place + 1 == cells.count;
-            if content.get(at) != if is_last { None } else { Some(&self.separator) } {
-                return false;
-            }
-            at += 1;
-            cells.empty.push(if quoted { Empty::Text } else { Empty::Null });
+    /// Splits a row again if a space follows each separator, since its quotes are then not at the start of their fields.
+    #[inline]
+    pub(crate) fn unpad(self, row: &[u8], cells: &mut Cells) {
+        if !self.is_padded {
+            return;
         }
-        true
+        cells.clear();
+        for field in raw_fields(row, self.separator) {
+            match if cells.count() == 0 { field } else { field.trim_ascii_start() } {
+                [b'"', text @ .., b'"'] => self.push_unescaped(text, cells),
+                text => cells.push(text, Empty::Null),
+            }
+        }
+    }
+
+    const fn empty(self, is_empty: bool) -> Empty {
+        if is_empty { self.quoted_empty } else { Empty::Text }
+    }
+
+    /// Adds the text between a field's quotes, with one quote for each pair.
+    fn push_unescaped(self, text: &[u8], cells: &mut Cells) {
+        cells.push_with(self.empty(text.is_empty()), |out| {
+            for (index, part) in text.split(|byte| *byte == b'"').step_by(2).enumerate() {
+                out.extend((index > 0).then_some(b'"'));
+                out.extend_from_slice(part);
+            }
+        });
+    }
+}
+
+/// The position of the quote that closes the next one, and whether doubled quotes are between them.
+#[expect(clippy::inline_always, reason = "run for each field of a large file, where a call takes as long as the work")]
+#[inline(always)]
+fn closing_quote(text: &[u8], special: &mut Special, record: &mut Record) -> Option<(usize, bool)> {
+    let mut has_escapes = false;
+    special.next();
+    loop {
+        let at = special.next()?;
+        match text[at..] {
+            [b'"', b'"', ..] => has_escapes = special.next().is_some(),
+            [b'"', ..] => return Some((at, has_escapes)),
+            [b'\n' | b'\r', ..] => record.is_multiline = true,
+            _ => {}
+        }
     }
 }

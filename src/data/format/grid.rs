@@ -12,7 +12,7 @@ use crate::data::text::{
 };
 
 /// Where in a printed table the next line stands.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Grid {
     stage: Stage,
     /// Whether there are bars outside of the columns too.
@@ -70,7 +70,7 @@ impl Grid {
         }
         if self.stage == Stage::Top && titles(text, cells) {
             // ClickHouse has its names in the frame, and no rule under them.
-            (self.stage, self.framed, self.columns) = (Stage::Body, true, cells.count);
+            (self.stage, self.framed, self.columns) = (Stage::Body, true, cells.count());
             self.forget();
             return Line::Names;
         }
@@ -88,17 +88,17 @@ impl Grid {
         self.fields(text, cells);
         if self.stage == Stage::Top {
             self.stage = Stage::Head;
-            self.columns = cells.count;
+            self.columns = cells.count();
             self.forget();
             return Line::Names;
         }
         let has = |word: &str| find(text, word).is_some();
         // `│ 1000 rows (40 shown)  2 columns │`
-        if cells.count == 1 && self.columns > 1 && has("row") {
+        if cells.count() == 1 && self.columns > 1 && has("row") {
             return if has("shown") { Line::Cut } else { self.says() };
         }
         // DuckDB puts dots where it leaves rows out.
-        let dots = (0..cells.count).all(|place| DOTS.iter().any(|dots| cells.text(place) == dots.as_bytes()));
+        let dots = (0..cells.count()).all(|place| DOTS.iter().any(|dots| cells.text(place) == dots.as_bytes()));
         if dots { Line::Cut } else { Line::Row }
     }
 
@@ -110,7 +110,7 @@ impl Grid {
             let names = core::mem::take(&mut self.before);
             self.places = runs(line);
             self.slice(&names, cells);
-            (self.stage, self.columns) = (Stage::Body, cells.count);
+            (self.stage, self.columns) = (Stage::Body, cells.count());
             return Line::Names;
         }
         Line::Frame

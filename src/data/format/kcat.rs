@@ -119,7 +119,7 @@ pub(crate) fn detect_prefixed(text: &[u8], is_specified: bool) -> Option<Dialect
     let (mut valid, mut invalid, mut width, mut is_conclusive) = (0, 0, None, is_specified);
     while !rest.is_empty() && valid + invalid < 200 {
         let len = match prefixed(rest, true, &mut cells) {
-            Parsed::Record(len) if *width.get_or_insert(cells.count) == cells.count => {
+            Parsed::Record(len) if *width.get_or_insert(cells.count()) == cells.count() => {
                 valid += 1;
                 // `3 abc` alone may be a count and a key.
                 let is_tabbed = rest.iter().find(|byte| !byte.is_ascii_digit()) == Some(&b'\t');

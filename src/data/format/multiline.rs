@@ -33,16 +33,15 @@ struct Row {
 }
 
 fn rows(text: &[u8], separator: u8, is_complete: bool) -> Vec<Row> {
-    let (mut parser, mut cells) = (Delimited::new(separator), Cells::default());
+    let (parser, mut cells) = (Delimited::new(separator), Cells::default());
     let (mut rows, mut start) = (Vec::new(), 0);
     while let Some(gap) = text[start..].iter().position(|byte| !is_line_end(*byte)) {
         start += gap;
         let rest = &text[start..];
         let is_near_end = rest.len() <= SPAN_LIMIT;
-        parser.reset();
         let record = parser.record(rest.get(..=SPAN_LIMIT).unwrap_or(rest), is_complete && is_near_end, &mut cells);
         let (len, width) = match record {
-            Some(record) if record.closed => (record.len, cells.count),
+            Some(record) if record.closed => (record.len, cells.count()),
             None if is_near_end => break,
             _ => (memchr2(b'\n', b'\r', rest).unwrap_or(rest.len()), 0),
         };

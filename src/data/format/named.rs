@@ -9,7 +9,7 @@ use crate::data::text::{
     find, lossy,
 };
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Named {
     /// The fields that are wanted, in their order.
     pub(crate) names: Vec<String>,

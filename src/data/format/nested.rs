@@ -112,6 +112,7 @@ fn search(value: &[u8], depth: usize) -> Option<Location> {
 }
 
 /// Skips the parts of a document around its rows, in constant memory.
+#[derive(Clone)]
 pub(crate) struct Seeker {
     path: JsonPath,
     /// The bracket that opens a collection of rows.

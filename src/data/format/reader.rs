@@ -3,29 +3,28 @@
 //! What is left of a row at the end of a chunk waits for the next one and is read again from its beginning. So each decision
 //! is about the bytes of a row alone, and where chunks are cut changes nothing.
 
-use alloc::{boxed::Box, string::String, vec::Vec};
+use alloc::{string::String, vec::Vec};
 
 use memchr::{memchr, memchr2};
 
 use super::{
     changes::Changes,
     consumer_record,
-    delimited::{self, Delimited},
+    delimited::Delimited,
     events,
     grid::{Grid, Line},
     json::{self, Json},
     kcat::{self, Parsed},
     named::Named,
     nested::Seeker,
-    plain::{Fields, Layout},
     split::{counted_items, items, split},
     values::{Found, Values},
 };
 use crate::data::{
-    model::{ChangeFormat, Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
+    model::{Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
     text::{
         banner::{is_banner, is_certain_banner},
-        cells::{Cells, Empty},
+        cells::{Cells, Empty, Fields},
         comment::{is_marked, is_remark},
         lines::Lines,
     },
@@ -33,16 +32,13 @@ use crate::data::{
 
 /// Who takes the rows.
 pub(crate) trait Sink {
-    fn row(&mut self, line: u32, cells: &Cells);
+    fn row(&mut self, line: u32, fields: Fields);
     fn note(&mut self, line: u32, code: Code);
     /// A line that is no row and was never meant for one.
     fn pass(&mut self, line: u32);
-    /// Takes the [plain rows](super::plain) at the start of a text, from this line on, and returns their length and their number.
-    fn plain_rows(&mut self, _line: u32, _: &[u8], _: Layout) -> (usize, u32) {
-        (0, 0)
-    }
 }
 
+#[derive(Clone)]
 pub(crate) struct Reader {
     kind: Kind,
     /// How many fields a row must have; not set while that is still to be found out.
@@ -53,8 +49,8 @@ pub(crate) struct Reader {
     /// Finds the rows that are nested in a JSON document.
     seeker: Option<Seeker>,
     changes: Option<Changes>,
-    /// The number of empty lines before the last row.
-    inner_empty: u32,
+    /// The number of empty lines before the last row, if there is a row.
+    inner_empty: Option<u32>,
     lines: Lines,
     /// Whether the rest of the line is to be passed over.
     skips: bool,
@@ -63,10 +59,11 @@ pub(crate) struct Reader {
     cells: Cells,
 }
 
+#[derive(Clone)]
 enum Kind {
     Nothing,
     Lines,
-    Delimited(Box<Delimited>),
+    Delimited(Delimited),
     /// One value a line, or values over as many lines as they like.
     Json(Json, Option<Values>),
     /// The fields of one JSON object.
@@ -103,7 +100,7 @@ impl Reader {
             Form::Named => Kind::Named(Named::new(names)),
             Form::Empty | Form::Binary => Kind::Nothing,
             Form::Lines => Kind::Lines,
-            Form::Delimited(separator) => Kind::Delimited(Box::new(Delimited::new(separator))),
+            Form::Delimited(separator) => Kind::Delimited(Delimited::new(separator).with_dialect(&dialect)),
             Form::Json | Form::JsonValues => Kind::Json(Json::new(names, form.has_objects(), dialect.compact), None),
             Form::JsonArray | Form::JsonArrayValues => {
                 Kind::Json(Json::new(names, form.has_objects(), dialect.compact), Some(Values::default()))
@@ -127,7 +124,7 @@ impl Reader {
             dialect,
             seeker,
             changes,
-            inner_empty: 0,
+            inner_empty: None,
             lines,
             skips: false,
             held: Vec::new(),
@@ -147,6 +144,37 @@ impl Reader {
     /// The line that it is in, from 1.
     pub(crate) const fn line(&self) -> u32 {
         self.lines.passed.saturating_add(1)
+    }
+
+    /// Whether a row's meaning depends on no earlier row, apart from the header. Blocks of lines can then be read separately.
+    pub(crate) const fn has_independent_rows(&self) -> bool {
+        !matches!(self.kind, Kind::Json(_, Some(_)) | Kind::Map(_) | Kind::Grid(_) | Kind::Named(_) | Kind::Nothing)
+    }
+
+    /// Whether the next byte starts a row that is not the header. [`Self::restart`] assumes that.
+    pub(crate) const fn is_between_rows(&self) -> bool {
+        self.lines.is_after_line_feed()
+            && self.held.is_empty()
+            && !self.skips
+            && !self.header
+            && self.dialect.before == 0
+    }
+
+    /// Forgets what was read, to read a block that starts between two rows.
+    pub(crate) fn restart(&mut self) {
+        (self.lines, self.inner_empty) = (Lines::SECOND, None);
+        (self.header, self.skips, self.dialect.before) = (false, false, 0);
+        self.held.clear();
+    }
+
+    /// Goes on after the next block, which `other` has read since its restart. Returns what to add to that one's line numbers.
+    pub(crate) fn append(&mut self, other: &Self) -> u32 {
+        let offset = self.lines.passed - Lines::SECOND.passed;
+        self.inner_empty = other.inner_empty.map(|empty| empty.saturating_add(self.lines.empty)).or(self.inner_empty);
+        self.lines.append(&other.lines);
+        self.held.clone_from(&other.held);
+        self.skips = other.skips;
+        offset
     }
 
     pub(crate) fn feed(&mut self, mut text: &[u8], sink: &mut dyn Sink) {
@@ -180,7 +208,7 @@ impl Reader {
         if let Kind::Named(named) = &mut self.kind
             && named.close(&mut self.cells)
         {
-            sink.row(line, &self.cells);
+            sink.row(line, self.cells.of(b""));
         }
         if let Kind::Json(_, Some(values)) | Kind::Map(values) = &self.kind
             && values.is_open()
@@ -207,34 +235,9 @@ impl Reader {
                 self.skips = false;
             }
             rest = self.skip_line_ends(rest, sink);
-            if let Some(layout) = self.plain_layout() {
-                let (len, count) = sink.plain_rows(self.line(), rest, layout);
-                if count > 0 {
-                    self.lines.pass_lines(count);
-                    rest = self.skip_line_ends(rest.get(len..).unwrap_or_default(), sink);
-                }
-            }
             let row = if rest.is_empty() { None } else { self.row(rest, last, sink) };
             let Some(len) = row else { return text.len() - rest.len() };
             rest = rest.get(len..).unwrap_or_default();
-        }
-    }
-
-    /// How the next rows are split if they are plain; `None` if they need the general path.
-    fn plain_layout(&self) -> Option<Layout<'_>> {
-        match (&self.kind, self.dialect.form, self.width) {
-            _ if self.header || self.dialect.is_padded => None,
-            _ if self.dialect.comments.is_some_and(|comments| comments.may_fit) => None,
-            _ if self.dialect.changes == Some(ChangeFormat::Batches) => None,
-            (Kind::Lines | Kind::Raw, ..) => Some(Layout::Fields(Fields { separator: None, count: 1 })),
-            (Kind::Json(json, None), Form::Json, _) if json.names.len() == 1 && self.changes.is_none() => {
-                Some(Layout::Objects(&json.names[0]))
-            }
-            // The first line may be Excel's `sep=;`, and a blank line is no row of one field.
-            (_, Form::Delimited(separator), Some(count @ 2..)) if self.line() > 1 => {
-                Some(Layout::Fields(Fields { separator: Some(separator), count }))
-            }
-            _ => None,
         }
     }
 
@@ -245,14 +248,14 @@ impl Reader {
                 self.take(self.lines.passed.saturating_sub(back), b"", sink);
             }
         } else if !rest.is_empty() {
-            self.inner_empty = self.lines.empty;
+            self.inner_empty = Some(self.lines.empty);
         }
         rest
     }
 
     /// The number of empty lines skipped. A single one at the end, as editors leave it, does not count.
     pub(crate) const fn empty_lines(&self) -> u32 {
-        if self.inner_empty == 0 && self.lines.empty == 1 { 0 } else { self.lines.empty }
+        if matches!(self.inner_empty, None | Some(0)) && self.lines.empty == 1 { 0 } else { self.lines.empty }
     }
 
     /// Reads the row at the beginning of this text and says how long it is, without its end; `None` where it is not complete.
@@ -278,9 +281,9 @@ impl Reader {
         if matches!(self.kind, Kind::LengthPrefixed) {
             match kcat::prefixed(text, last, &mut self.cells) {
                 Parsed::Incomplete => return None,
-                Parsed::Record(len) if self.cells.count == self.dialect.metadata + 1 => {
+                Parsed::Record(len) if self.cells.count() == self.dialect.metadata + 1 => {
                     self.lines.pass(text.get(..len)?);
-                    sink.row(line, &self.cells);
+                    sink.row(line, self.cells.of(b""));
                     return Some(len);
                 }
                 // Skipped below, as one line.
@@ -293,7 +296,7 @@ impl Reader {
                 Some(record) => {
                     let content = text.get(..record.len).unwrap_or_default();
                     let skip = overrun(content).or((!record.closed).then_some(Code::OpenQuote));
-                    if record.quoted && skip.is_none() {
+                    if record.is_multiline && skip.is_none() {
                         self.lines.pass(content);
                     }
                     (record.len, skip)
@@ -337,9 +340,6 @@ impl Reader {
         if let Some(code) = skip {
             sink.note(line, code);
             self.skips = true;
-            if let Kind::Delimited(delimited) = &mut self.kind {
-                delimited.reset();
-            }
             return Some(0);
         }
         self.take(line, text.get(..len).unwrap_or_default(), sink);
@@ -350,10 +350,8 @@ impl Reader {
     /// complete.
     fn marked_len(&mut self, text: &[u8], last: bool) -> Option<usize> {
         if let (Kind::Delimited(delimited), Some(comments)) = (&mut self.kind, self.dialect.comments) {
-            let record = delimited.record(text, last, &mut self.cells);
-            delimited.reset();
-            match record {
-                Some(row) if row.closed && row.len <= SPAN_LIMIT && self.cells.count == comments.width => {
+            match delimited.record(text, last, &mut self.cells) {
+                Some(row) if row.closed && row.len <= SPAN_LIMIT && self.cells.count() == comments.width => {
                     return Some(row.len);
                 }
                 None if !last && text.len() <= SPAN_LIMIT => return None,
@@ -364,19 +362,22 @@ impl Reader {
     }
 
     /// Hands over the fields of a row.
+    #[inline]
     fn take(&mut self, line: u32, content: &[u8], sink: &mut dyn Sink) {
         let blank = content.trim_ascii().is_empty();
         let mut wrong = None;
-        delimited::adjust(&self.dialect, content, &mut self.cells);
+        if let Kind::Delimited(delimited) = self.kind {
+            delimited.unpad(content, &mut self.cells);
+        }
         match &mut self.kind {
-            Kind::Delimited(_) if blank && self.cells.count == 1 => return,
+            Kind::Delimited(_) if blank && self.cells.count() == 1 => return,
             Kind::Delimited(_) if self.cells.is_empty_row() => return sink.pass(line),
             Kind::Nothing => return,
             // `sep=;` has as many fields as a row of two.
             Kind::Delimited(_) if line == 1 && content.len() == 5 && content.starts_with(b"sep=") => {
                 return sink.pass(line);
             }
-            Kind::Delimited(_) if self.width.is_none() && self.cells.count == 1 && is_banner(content) => {
+            Kind::Delimited(_) if self.width.is_none() && self.cells.count() == 1 && is_banner(content) => {
                 return sink.pass(line);
             }
             Kind::Delimited(_) => {}
@@ -393,7 +394,7 @@ impl Reader {
             Kind::ConsumerRecords => return self.take_consumer_records(line, content, sink),
             Kind::Lines => {
                 self.cells.clear();
-                self.cells.push(content, Empty::Null);
+                self.cells.push_range(0..content.len(), Empty::Null);
             }
             // A line out of an array has the comma that stood there.
             Kind::Json(json, _) => {
@@ -401,7 +402,9 @@ impl Reader {
                 let value = content.trim_ascii_end().strip_suffix(b",").unwrap_or(content);
                 let has_rows = match &mut self.changes {
                     Some(changes) => changes.read(value, json, &mut self.cells, &mut |cells| sink.row(line, cells)),
-                    None => json.value(value, &mut self.cells).map(|()| sink.row(line, &self.cells)).map(|()| true),
+                    None => {
+                        json.value(value, &mut self.cells).map(|()| sink.row(line, self.cells.of(value))).map(|()| true)
+                    }
                 };
                 return match has_rows {
                     Ok(true) => {}
@@ -411,7 +414,7 @@ impl Reader {
             }
             Kind::Map(_) => match json::field(content, &mut self.cells) {
                 Err(code) => return sink.note(line, code),
-                Ok(()) => return sink.row(line, &self.cells),
+                Ok(()) => return sink.row(line, self.cells.of(content)),
             },
             Kind::Grid(grid) => {
                 let found = grid.line(content, &mut self.cells);
@@ -426,7 +429,7 @@ impl Reader {
             }
             Kind::Named(named) => {
                 if named.line(content, &mut self.cells) {
-                    sink.row(line, &self.cells);
+                    sink.row(line, self.cells.of(b""));
                 } else if !named.open {
                     sink.pass(line);
                 }
@@ -442,8 +445,8 @@ impl Reader {
                 }
             }
         }
-        let width = self.dialect.header_width.filter(|_| self.header).or(self.width).unwrap_or(self.cells.count);
-        wrong = wrong.or(match self.cells.count.cmp(&width) {
+        let width = self.dialect.header_width.filter(|_| self.header).or(self.width).unwrap_or(self.cells.count());
+        wrong = wrong.or(match self.cells.count().cmp(&width) {
             core::cmp::Ordering::Less => Some(Code::TooFewFields),
             core::cmp::Ordering::Equal => None,
             core::cmp::Ordering::Greater => Some(Code::TooManyFields),
@@ -452,7 +455,7 @@ impl Reader {
             Some(_) if is_banner(content) || is_remark(content) => sink.pass(line),
             Some(code) => sink.note(line, code),
             None if core::mem::take(&mut self.header) => {}
-            None => sink.row(line, &self.cells),
+            None => sink.row(line, self.cells.of(content)),
         }
     }
 
@@ -465,10 +468,10 @@ impl Reader {
         for record in records {
             self.cells.clear();
             consumer_record::split(record, &mut self.cells);
-            if self.cells.count == 0 {
+            if self.cells.count() == 0 {
                 sink.note(line, Code::TooFewFields);
             } else {
-                sink.row(line, &self.cells);
+                sink.row(line, self.cells.of(b""));
             }
         }
     }
@@ -479,7 +482,7 @@ impl Reader {
             return items(content, |item| {
                 self.cells.clear();
                 self.cells.push(item, Empty::Text);
-                sink.row(line, &self.cells);
+                sink.row(line, self.cells.of(b""));
             });
         }
         for item in counted_items(content) {
@@ -490,7 +493,7 @@ impl Reader {
             self.cells.clear();
             self.cells.push(key, Empty::Text);
             self.cells.push(count, Empty::Null);
-            sink.row(line, &self.cells);
+            sink.row(line, self.cells.of(b""));
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::data::model::ROW_LIMIT;
 
 /// Where in a file the next value stands.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Values {
     stage: Stage,
     /// Whether the values are the fields of an object, each with its name.

@@ -6,7 +6,7 @@ use crate::data::{
     format::reader::Sink,
     model::{Code, Row},
     text::{
-        cells::{Cell, Cells},
+        cells::{Cell, Fields},
         lossy,
     },
 };
@@ -52,13 +52,15 @@ impl Sample {
 }
 
 impl Sink for Sample {
-    fn row(&mut self, _: u32, cells: &Cells) {
-        if !self.is_full() {
-            let text = |place| match cells.get(place) {
+    fn row(&mut self, line: u32, fields: Fields) {
+        if !fields.faults().is_empty() {
+            fields.faults().iter().find_map(|(_, code)| *code).inspect(|code| self.note(line, *code));
+        } else if !self.is_full() {
+            let text = |place| match fields.get(place) {
                 Cell::Text(text) => Some(lossy(text)),
                 Cell::Null | Cell::Missing => None,
             };
-            self.rows.push((0..cells.count).map(text).collect());
+            self.rows.push((0..fields.count()).map(text).collect());
         }
     }
 

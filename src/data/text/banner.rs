@@ -2,7 +2,7 @@
 
 use memchr::memchr;
 
-use super::find;
+use super::{find, is_ascii_from};
 
 /// Lines that only a tool prints: a prefix, and a text that must follow.
 const BANNERS: &[(&str, &str)] = &[
@@ -94,10 +94,14 @@ pub(crate) fn is_possible_banner(line: &[u8]) -> bool {
 }
 
 /// Whether a line is a tool's message even where any text could be a key.
+#[inline]
 pub(crate) fn is_certain_banner(line: &[u8]) -> bool {
-    let line = line.trim_ascii();
-    let Some(&first) = line.first() else { return false };
     // Most lines are keys, and most keys have no blank.
+    if is_ascii_from(line, b'!') { is_banner_without_blanks(line) } else { is_trimmed_banner(line.trim_ascii()) }
+}
+
+fn is_trimmed_banner(line: &[u8]) -> bool {
+    let Some(&first) = line.first() else { return false };
     if memchr(b' ', line).is_none() {
         return is_banner_without_blanks(line);
     }
@@ -111,7 +115,7 @@ pub(crate) fn is_certain_banner(line: &[u8]) -> bool {
 /// The same of a line without blanks: an exception of Java, Excel's separator line, a code fence, or a shell's last prompt.
 #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 #[inline(always)]
-pub(crate) fn is_banner_without_blanks(line: &[u8]) -> bool {
+fn is_banner_without_blanks(line: &[u8]) -> bool {
     match line {
         [b'o', b'r', b'g', b'.', rest @ ..] => rest.starts_with(b"apache.kafka.common.errors."),
         [b's', b'e', b'p', b'=', _] | [b'`', b'`', b'`', ..] => true,

@@ -1,16 +1,26 @@
 //! The fields of one row.
+#![expect(clippy::inline_always, reason = "run for each field of a large file, where a call takes as long as the work")]
 
 use alloc::vec::Vec;
+use core::ops::Range;
 
-/// The fields of one row, end to end.
-#[derive(Default)]
+use crate::data::model::Code;
+
+/// Where the fields of one row are: in the row's own text, or copied if they had to be decoded.
+#[derive(Clone, Default)]
 pub(crate) struct Cells {
-    pub(crate) bytes: Vec<u8>,
-    /// Where each field ends; only the first `count` are of this row.
-    pub(crate) ends: Vec<usize>,
-    pub(crate) count: usize,
-    /// What an empty field is; null where nothing is said.
-    pub(crate) empty: Vec<Empty>,
+    copies: Vec<u8>,
+    spans: Vec<Span>,
+    /// The fields that spoil the row for whoever needs them, each with the reason to reject it. Without one, the row is skipped.
+    pub(crate) faults: Vec<(usize, Option<Code>)>,
+}
+
+#[derive(Clone, Copy)]
+struct Span {
+    start: u32,
+    end: u32,
+    is_copied: bool,
+    empty: Empty,
 }
 
 /// What a field without text is.
@@ -31,49 +41,98 @@ pub(crate) enum Cell<'a> {
 }
 
 impl Cells {
+    #[inline(always)]
     pub(crate) fn clear(&mut self) {
-        self.bytes.clear();
-        self.ends.clear();
-        self.empty.clear();
-        self.count = 0;
+        self.copies.clear();
+        self.spans.clear();
+        self.faults.clear();
     }
 
-    /// Adds a field; not for rows that a library has written into `bytes`.
+    pub(crate) const fn count(&self) -> usize {
+        self.spans.len()
+    }
+
+    /// Adds the field at this range of the row's text.
+    #[inline(always)]
+    pub(crate) fn push_range(&mut self, range: Range<usize>, empty: Empty) {
+        self.spans.push(Span { start: range.start as u32, end: range.end as u32, is_copied: false, empty });
+    }
+
+    /// Adds a copy of a field.
     pub(crate) fn push(&mut self, text: &[u8], empty: Empty) {
-        self.bytes.extend_from_slice(text);
-        self.ends.push(self.bytes.len());
-        self.empty.push(empty);
-        self.count += 1;
+        self.push_with(empty, |copies| copies.extend_from_slice(text));
     }
 
-    /// The bytes of a field; empty for null and for no field.
+    /// Adds the field that `write` appends.
+    pub(crate) fn push_with<T>(&mut self, empty: Empty, write: impl FnOnce(&mut Vec<u8>) -> T) -> T {
+        let start = self.copies.len() as u32;
+        let result = write(&mut self.copies);
+        self.spans.push(Span { start, end: self.copies.len() as u32, is_copied: true, empty });
+        result
+    }
+
+    /// The bytes of a copied field.
     pub(crate) fn text(&self, place: usize) -> &[u8] {
-        let begin = place.checked_sub(1).map_or(Some(0), |before| self.ends.get(before).copied());
-        let end = self.ends.get(place).copied();
-        begin.zip(end).and_then(|(begin, end)| self.bytes.get(begin..end)).unwrap_or_default()
+        self.of(b"").text(place)
     }
 
     /// Whether there are several fields, and none has any text.
+    #[inline(always)]
     pub(crate) fn is_empty_row(&self) -> bool {
-        self.count > 1 && self.ends.get(self.count - 1) == Some(&0)
+        self.spans.iter().all(|span| span.start == span.end) && self.count() > 1
+    }
+
+    /// The fields of the row with this text.
+    #[inline(always)]
+    pub(crate) const fn of<'a>(&'a self, source: &'a [u8]) -> Fields<'a> {
+        Fields { source, cells: self }
+    }
+}
+
+/// A row's text, split into fields.
+#[derive(Clone, Copy)]
+pub(crate) struct Fields<'a> {
+    source: &'a [u8],
+    cells: &'a Cells,
+}
+
+impl<'a> Fields<'a> {
+    pub(crate) const fn count(self) -> usize {
+        self.cells.count()
+    }
+
+    /// The bytes of a field; empty for null and for no field.
+    #[inline(always)]
+    pub(crate) fn text(self, place: usize) -> &'a [u8] {
+        let Some(span) = self.cells.spans.get(place) else { return &[] };
+        let bytes = if span.is_copied { &self.cells.copies } else { self.source };
+        bytes.get(span.start as usize..span.end as usize).unwrap_or_default()
+    }
+
+    /// What a field is if it has no text.
+    #[inline(always)]
+    pub(crate) fn empty(self, place: usize) -> Empty {
+        self.cells.spans.get(place).map_or(Empty::Missing, |span| span.empty)
     }
 
     /// Whether a field stood in quotes.
-    pub(crate) fn is_quoted(&self, place: usize) -> bool {
-        self.empty.get(place) == Some(&Empty::Text)
+    pub(crate) fn is_quoted(self, place: usize) -> bool {
+        self.empty(place) == Empty::Text
     }
 
-    pub(crate) fn get(&self, place: usize) -> Cell<'_> {
-        let text = self.text(place);
-        if place >= self.count {
-            return Cell::Missing;
+    #[inline(always)]
+    pub(crate) fn get(self, place: usize) -> Cell<'a> {
+        match (self.text(place), self.empty(place)) {
+            ([], Empty::Null) => Cell::Null,
+            ([], Empty::Missing) => Cell::Missing,
+            (text, _) => Cell::Text(text),
         }
-        match self.empty.get(place) {
-            _ if !text.is_empty() => Cell::Text(text),
-            Some(Empty::Text) => Cell::Text(text),
-            Some(Empty::Missing) => Cell::Missing,
-            Some(Empty::Null) | None => Cell::Null,
-        }
+    }
+
+    /// See [`Cells::faults`].
+    #[inline(always)]
+    pub(crate) fn faults(self) -> &'a [(usize, Option<Code>)] {
+        &self.cells.faults
     }
 }
 

@@ -1,7 +1,7 @@
 //! Where in a text the reader is.
 
 /// Counts line ends: LF, CRLF, CR.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Lines {
     pub(crate) passed: u32,
     after_cr: bool,
@@ -13,6 +13,7 @@ pub(crate) struct Lines {
 
 impl Lines {
     /// Passes over the line ends in front.
+    #[inline]
     pub(crate) fn skip_ends<'a>(&mut self, mut text: &'a [u8]) -> &'a [u8] {
         while let Some((&byte, rest)) = text.split_first() {
             if !self.byte(byte) {
@@ -23,11 +24,18 @@ impl Lines {
         text
     }
 
-    /// Counts whole lines that ended with LF.
-    pub(crate) const fn pass_lines(&mut self, count: u32) {
-        self.passed = self.passed.saturating_add(count);
-        self.in_line = false;
-        self.after_cr = false;
+    /// The start of the second line. It stands for the start of any later one, whose number is not known yet.
+    pub(crate) const SECOND: Self = Self { passed: 1, after_cr: false, in_line: false, empty: 0 };
+
+    /// Whether a line feed came last.
+    pub(crate) const fn is_after_line_feed(&self) -> bool {
+        self.passed > 0 && !self.in_line && !self.after_cr
+    }
+
+    /// Adds the lines that were counted from [`Self::SECOND`] on.
+    pub(crate) const fn append(&mut self, later: &Self) {
+        let passed = self.passed.saturating_add(later.passed - Self::SECOND.passed);
+        *self = Self { passed, empty: self.empty.saturating_add(later.empty), ..*later };
     }
 
     /// Counts those within a row.

@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use super::time;
 use crate::data::model::{Code, Mark, Style};
 use crate::scenario::weight::{Weight, Wrong};
 
@@ -162,11 +163,12 @@ fn without_blanks(text: &[u8]) -> Option<Vec<u8>> {
 
 /// A weight, and what is to be said about it; or why it is none.
 pub(crate) fn read(text: &[u8], style: Style) -> Result<(Weight, Option<Code>), Code> {
+    // Most weights are a few digits.
+    if let Some(count) = time::whole(text).filter(|count| *count <= u32::MAX.into()) {
+        return Ok((Weight::from_thousandths(count * 1_000), None));
+    }
     let text = text.trim_ascii();
     let text = text.strip_suffix(b"%").map_or(text, <[u8]>::trim_ascii_end);
-    if text.iter().all(u8::is_ascii_digit) {
-        return plain(text);
-    }
     let closed = without_blanks(text);
     let text = closed.as_deref().unwrap_or(text);
     let comma = text.iter().position(|byte| *byte == b',');

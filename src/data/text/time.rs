@@ -7,7 +7,10 @@ const MONTHS: &str = "january february march april may june july august septembe
 
 /// A whole number that is nothing but digits.
 pub(crate) fn whole(text: &[u8]) -> Option<u64> {
-    core::str::from_utf8(text.trim_ascii()).ok().filter(|text| !text.starts_with('+'))?.parse().ok()
+    let digits = Some(text.trim_ascii()).filter(|digits| !digits.is_empty())?;
+    digits.iter().try_fold(0_u64, |sum, byte| {
+        sum.checked_mul(10)?.checked_add(byte.is_ascii_digit().then(|| byte - b'0')?.into())
+    })
 }
 
 /// A time in milliseconds since 1970, from such a number or from a date with its time.

@@ -1,4 +1,6 @@
-//! Shortcuts for large files, compared with the general path.
+//! The tokenizers and limits of large files.
+
+use std::collections::BTreeMap;
 
 use copartition::{
     data::{Choice, Code, Gatherer, TABLE_LIMIT, look, read},
@@ -6,6 +8,7 @@ use copartition::{
     scenario,
 };
 use proptest::{collection::vec, prelude::*, sample::select};
+use serde_json::value::RawValue;
 
 use super::{everything, gather};
 
@@ -47,17 +50,48 @@ fn object() -> impl Strategy<Value = String> {
     })
 }
 
+/// What `serde_json` makes of a line: the key, which may be null or missing, or else that it is rejected.
+fn naive_key(line: &str) -> Option<Option<String>> {
+    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(line.strip_suffix(',').unwrap_or(line)).ok()?;
+    let value = fields.get("user_id").map(|value| value.get()).filter(|value| *value != "null");
+    Some(value.map(|value| serde_json::from_str(value).unwrap_or_else(|_| value.into())))
+}
+
 proptest! {
     #[test]
-    fn plain_objects_give_the_table_of_the_parser(objects in vec(object(), 0..200)) {
+    fn objects_give_the_keys_of_another_parser(objects in vec(object(), 0..200)) {
         let head = "{\"user_id\":\"u1\",\"region\":\"eu\"}\n{\"user_id\":\"u2\",\"region\":\"us\"}\n";
-        let shape = look(head.as_bytes());
-        let choice = Choice { columns: vec![0], weight: None };
         let input = head.to_owned() + &objects.concat();
-        // An object after a space is never plain.
-        let indented = input.replace("\n{", "\n {").replace("\r{", "\r {");
-        let [plain, parsed] = [input, indented].map(|text| everything(&gather(text.as_bytes(), &shape, &choice, 4_096)));
-        prop_assert_eq!(plain, parsed);
+        let keys: Vec<_> = input.split(['\n', '\r']).filter(|line| !line.is_empty()).map(naive_key).collect();
+        let mut expected = BTreeMap::new();
+        keys.iter().flatten().for_each(|key| *expected.entry(key.clone()).or_default() += 1_000);
+        let table = gather(input.as_bytes(), &look(head.as_bytes()), &Choice { columns: vec![0], weight: None }, 4_096);
+        let text = |cell: Option<&[u8]>| cell.map(|cell| String::from_utf8_lossy(cell).into_owned());
+        let found: BTreeMap<_, u64> = table.iter().map(|(cells, weight)| (text(cells[0]), weight.thousandths())).collect();
+        prop_assert_eq!(found, expected);
+        prop_assert_eq!(table.rows_unread as usize, keys.iter().filter(|key| key.is_none()).count());
+    }
+}
+
+#[test]
+fn a_compared_column_is_read_as_if_alone() {
+    let change = |before: &str, after: &str| {
+        format!("{{\"before\":{before},\"after\":{after},\"source\":{{\"connector\":\"postgresql\"}},\"op\":\"d\"}}\n")
+    };
+    for input in [
+        "{\"a\":\"x\",\"b\":\"y\"}\n".repeat(9) + "{\"a\":\"z\",\"b\":\"\\ud800\"}\n",
+        change("null", r#"{"a":1,"b":"y"}"#).repeat(9) + &change(r#"{"a":2,"b":""}"#, "null"),
+        "a=x b=y\n".repeat(9) + "a=z\nb=w\n",
+    ] {
+        let shape = look(input.as_bytes());
+        let place = |name| shape.columns.iter().position(|one| one.name.trim_start_matches("after.") == name).unwrap();
+        let [a, b] = ["a", "b"].map(|name| Choice { columns: vec![place(name) as u32], weight: None });
+        let mut gatherer = Gatherer::comparing(&shape, &a, None, &b.columns);
+        gatherer.feed(input.as_bytes());
+        let all = gatherer.finish_all();
+        let alone = [&a, &b].map(|choice| everything(&gather(input.as_bytes(), &shape, choice, 64)));
+        assert_eq!([&all.table, &all.compared[0]].map(everything), alone, "{input}");
+        assert_eq!(all.table.len(), 2, "{input}");
     }
 }
 

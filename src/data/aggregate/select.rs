@@ -1,0 +1,287 @@
+//! Takes the chosen cells and the weight out of each row of a block. This needs no earlier block, so any thread can do it.
+
+use alloc::{string::String, vec::Vec};
+
+use super::{key::KeyDecoder, observed::Observations};
+use crate::{
+    data::{
+        counter::Entries,
+        format::reader::Sink,
+        model::{Choice, Code, Form, Shape, Sight, Style},
+        table::NULL,
+        text::{
+            cells::{Cell, Fields},
+            is_ascii_from, is_na, is_null, number, unlabelled,
+        },
+    },
+    scenario::Weight,
+};
+
+/// The rows of a block, in the order of the input.
+#[derive(Clone, Default)]
+pub(super) struct Rows {
+    /// Each row's key in the [table](crate::data::Table), and its weight.
+    pub keys: Entries<Weight>,
+    /// Each row's line.
+    pub lines: Vec<u32>,
+    pub exceptions: Vec<Exception>,
+    pub observed: Option<Observations>,
+}
+
+/// Anything but a row that is simply counted.
+#[derive(Clone, Copy)]
+pub(super) struct Exception {
+    /// The number of rows before it.
+    pub position: usize,
+    pub line: u32,
+    pub kind: ExceptionKind,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum ExceptionKind {
+    /// A line that was never meant to be a row.
+    Skipped,
+    /// A diagnostic without a row.
+    Note(Code),
+    /// The row at this position.
+    Row(Remarks),
+}
+
+/// What sets a row apart.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Remarks {
+    /// Whether its only cell is null.
+    pub is_null: bool,
+    /// Whether it takes an earlier row back, in a changelog.
+    pub is_retraction: bool,
+    weight: Option<Code>,
+    missing: Option<Code>,
+    null_text: Option<Code>,
+    other_bytes: Option<Code>,
+    cut: Option<Code>,
+}
+
+impl Remarks {
+    pub(super) fn codes(self) -> impl Iterator<Item = Code> {
+        [self.weight, self.missing, self.null_text, self.other_bytes, self.cut].into_iter().flatten()
+    }
+}
+
+#[derive(Clone)]
+struct Column {
+    place: usize,
+    /// What stands in front of its values.
+    label: String,
+    /// Whether `NA` is null in it.
+    has_na: bool,
+}
+
+/// How the rows of an input are read for one table.
+#[derive(Clone)]
+struct Rules {
+    columns: Vec<Column>,
+    weight: Option<usize>,
+    style: Style,
+    form: Form,
+    has_nulls: bool,
+    /// Whether the key is among the columns, and the format can carry any byte in it.
+    is_binary: bool,
+    /// The diagnostic for a missing field.
+    missing: Option<Code>,
+    /// The diagnostic for bytes that are not UTF-8.
+    other_bytes: Code,
+    /// The column in which Flink says whether a row is new or a retraction.
+    changes: Option<usize>,
+}
+
+#[derive(Clone)]
+pub(super) struct Selector {
+    rules: Rules,
+    key_decoder: Option<KeyDecoder>,
+    /// Every field that is used.
+    places: Vec<usize>,
+    /// Where each cell of a row ends.
+    ends: Vec<u32>,
+    pub rows: Rows,
+}
+
+/// The position of the key among the chosen columns, if the format can carry any byte in it.
+pub(super) fn binary_key(shape: &Shape, chosen: &[u32]) -> Option<usize> {
+    let is_binary = shape.coding.base64
+        || matches!(shape.form, Form::KcatLength | Form::ConsumerRecord)
+        || shape.tool == "kcat" && shape.form.is_json();
+    chosen.iter().position(|column| is_binary && Some(column) == shape.choice.columns.first())
+}
+
+impl Selector {
+    /// Of an object, the reader takes only the fields in `names`, so those that are used here are added to them.
+    pub(super) fn new(shape: &Shape, choice: &Choice, sight: Option<&Sight>, names: &mut Vec<String>) -> Self {
+        let column = |index: u32| shape.columns.get(index as usize);
+        let label = |index| column(index).map_or_default(|column| column.label.clone());
+        let mut places = Vec::new();
+        let mut place = |index: u32| {
+            let name = column(index).map_or("", |column| &column.name);
+            let place = match names.iter().position(|known| known == name) {
+                _ if !shape.form.has_objects() => index as usize,
+                Some(place) => place,
+                None => {
+                    names.push(name.into());
+                    names.len() - 1
+                }
+            };
+            places.push(place);
+            place
+        };
+        let (key, coding) = (shape.choice.columns.first(), &shape.coding);
+        let key_decoder = (key.filter(|_| coding.base64 || coding.null_flag.is_some()))
+            .map(|key| KeyDecoder::new(place(*key), coding.base64, coding.null_flag.map(&mut place)));
+        let has_na = |index| shape.sight.is_none() && column(index).is_some_and(|column| column.has_na);
+        let chosen = |&index: &u32| Column { place: place(index), label: label(index), has_na: has_na(index) };
+        let rules = Rules {
+            columns: choice.columns.iter().map(chosen).collect(),
+            weight: choice.weight.map(&mut place),
+            style: choice.weight.and_then(column).map_or_default(|column| column.style),
+            form: shape.form,
+            has_nulls: shape.has_nulls,
+            is_binary: binary_key(shape, &choice.columns).is_some(),
+            missing: (!coding.optional).then_some(Code::FieldMissing),
+            other_bytes: if shape.encoding.is_utf16() { Code::LoneSurrogate } else { Code::NotUtf8 },
+            changes: shape.columns.iter().position(|column| column.name == "op").filter(|_| shape.tool == "flink"),
+        };
+        let observed = sight.map(|sight| {
+            Observations::new(sight.columns().map(|index| index.map(|index| (place(index), label(index)))))
+        });
+        Self { rules, key_decoder, places, ends: Vec::new(), rows: Rows { observed, ..Rows::default() } }
+    }
+
+    pub(super) fn clear(&mut self) {
+        let Rows { keys, lines, exceptions, observed } = &mut self.rows;
+        keys.truncate(0);
+        lines.clear();
+        exceptions.clear();
+        observed.iter_mut().for_each(Observations::clear);
+    }
+
+    fn except(&mut self, line: u32, kind: ExceptionKind) {
+        self.rows.exceptions.push(Exception { position: self.rows.lines.len(), line, kind });
+    }
+
+    /// Why a row is of no use for these columns, although it may be for others.
+    #[cold]
+    fn fault(&self, fields: Fields) -> Option<ExceptionKind> {
+        let faults = || fields.faults().iter().filter(|(place, _)| self.places.contains(place));
+        let is_absent = self.rules.form == Form::Named && self.places.iter().all(|at| fields.get(*at) == Cell::Missing);
+        let rejected = faults().find_map(|(_, code)| code.map(ExceptionKind::Note));
+        rejected.or((is_absent || faults().next().is_some()).then_some(ExceptionKind::Skipped))
+    }
+
+    #[inline]
+    fn add(&mut self, line: u32, fields: Fields) -> Result<(), Code> {
+        let Self { rules, key_decoder, ends, rows, .. } = self;
+        let fields = key_decoder.as_mut().map_or(Ok(fields), |decoder| decoder.decode(fields))?;
+        let mut remarks = Remarks::default();
+        let weight = rules.weight(fields, &mut remarks)?;
+        if let [column] = &rules.columns[..] {
+            let cell = rules.cell(fields, column, &mut remarks)?;
+            remarks.is_null = cell.is_none();
+            rows.keys.push(cell.unwrap_or_default(), weight);
+        } else {
+            let start = rows.keys.bytes.len();
+            ends.clear();
+            for column in &rules.columns {
+                let cell = rules.cell(fields, column, &mut remarks).inspect_err(|_| rows.keys.bytes.truncate(start))?;
+                rows.keys.bytes.extend_from_slice(cell.unwrap_or_default());
+                ends.push((rows.keys.bytes.len() - start) as u32 | if cell.is_some() { 0 } else { NULL });
+            }
+            rows.keys.bytes.extend(ends.iter().flat_map(|end| end.to_le_bytes()));
+            rows.keys.push(&[], weight);
+        }
+        remarks.is_retraction = rules.changes.is_some_and(|place| matches!(fields.text(place), b"-U" | b"-D"));
+        if remarks != Remarks::default() {
+            rows.exceptions.push(Exception { position: rows.lines.len(), line, kind: ExceptionKind::Row(remarks) });
+        }
+        rows.lines.push(line);
+        if let Some(observed) = &mut rows.observed {
+            observed.add(fields, weight, |text, place| is_null(text, rules.form) && rules.may_be_null(fields, place));
+        }
+        Ok(())
+    }
+}
+
+impl Rules {
+    #[inline]
+    fn weight(&self, fields: Fields, remarks: &mut Remarks) -> Result<Weight, Code> {
+        let Some(text) = self.weight.map(|place| fields.text(place)) else { return Ok(Weight::ONE) };
+        if text.trim_ascii().is_empty() {
+            return Err(Code::WeightMissing);
+        }
+        let (weight, code) = number::read(text, self.style)?;
+        remarks.weight = code;
+        Ok(weight)
+    }
+
+    /// Whether a word such as `NULL` in this field means null.
+    fn may_be_null(&self, fields: Fields, place: usize) -> bool {
+        self.has_nulls && (self.form == Form::Grid || !fields.is_quoted(place))
+    }
+
+    /// A column's value; `None` is null.
+    #[expect(
+        clippy::inline_always,
+        reason = "run for each row of a large file, where a call takes as long as the work"
+    )]
+    #[inline(always)]
+    fn cell<'a>(&self, fields: Fields<'a>, column: &Column, remarks: &mut Remarks) -> Result<Option<&'a [u8]>, Code> {
+        let text = match fields.get(column.place) {
+            Cell::Text(text) => text,
+            Cell::Null => {
+                remarks.missing = (self.form == Form::Grid).then_some(Code::EmptyText).or(remarks.missing);
+                return Ok(None);
+            }
+            Cell::Missing => {
+                remarks.missing = self.missing;
+                return Ok(None);
+            }
+        };
+        if (is_null(text, self.form) || column.has_na && is_na(text)) && self.may_be_null(fields, column.place) {
+            remarks.null_text = Some(Code::NullText);
+            return Ok(None);
+        }
+        let value = unlabelled(text, &column.label);
+        if !self.is_binary && !is_ascii_from(text, 1) {
+            if !self.form.has_escapes() && text.contains(&0) {
+                return Err(Code::NulByte);
+            }
+            remarks.other_bytes = str::from_utf8(value).is_err().then_some(self.other_bytes).or(remarks.other_bytes);
+        }
+        if self.form.is_printed() && is_cut(value) {
+            remarks.cut = Some(Code::KeyCut);
+        }
+        Ok(Some(value))
+    }
+}
+
+/// Whether a program has cut this text to fit its column.
+fn is_cut(text: &[u8]) -> bool {
+    ["...", "…", "⋯"].iter().any(|dots| text.len() > dots.len() && text.ends_with(dots.as_bytes()))
+}
+
+impl Sink for Vec<Selector> {
+    fn row(&mut self, line: u32, fields: Fields) {
+        for selector in self {
+            let may_fail = !fields.faults().is_empty() || selector.rules.form == Form::Named;
+            let fault = if may_fail { selector.fault(fields) } else { None };
+            if let Some(kind) = fault.or_else(|| selector.add(line, fields).err().map(ExceptionKind::Note)) {
+                selector.except(line, kind);
+            }
+        }
+    }
+
+    fn pass(&mut self, line: u32) {
+        self.iter_mut().for_each(|selector| selector.except(line, ExceptionKind::Skipped));
+    }
+
+    fn note(&mut self, line: u32, code: Code) {
+        self.iter_mut().for_each(|selector| selector.except(line, ExceptionKind::Note(code)));
+    }
+}
