@@ -15,6 +15,7 @@ use crate::{
     scenario::{Scenario, TopicId},
 };
 
+pub mod formula;
 mod keys;
 mod writer;
 

@@ -1,6 +1,6 @@
-//! A chart as SVG, for a file or for a figure's fallback.
+//! Exports: a chart as SVG, and the escaped formulas of CSV.
 
-use alloc::string::String;
+use alloc::{string::String, vec::Vec};
 
 use tsify::Ts;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
@@ -9,7 +9,7 @@ use super::{
     View,
     draw::{DrawOptions, chart_of},
 };
-use crate::chart::svg;
+use crate::{chart::svg, say::formula};
 
 #[wasm_bindgen]
 impl View {
@@ -19,4 +19,16 @@ impl View {
         let (report, look) = self.look(chart, &options);
         Ok(svg::render(chart, report, &look))
     }
+}
+
+/// Whether a formula was escaped in whole rows of `View.csv`, given without a byte order mark.
+#[wasm_bindgen(js_name = hasEscapedFormulas)]
+pub fn has_escaped_formulas(csv: &[u8]) -> bool {
+    formula::has_escapes(csv)
+}
+
+/// Restores the exact form of a CSV file for spreadsheets, given without its byte order mark.
+#[wasm_bindgen(js_name = unescapeFormulas)]
+pub fn unescape_formulas(csv: &[u8]) -> Vec<u8> {
+    formula::unescape(csv)
 }

@@ -313,10 +313,10 @@ test("a spreadsheet gets no formula, and the page reads the same keys out of its
   expect(cells).toContain("'=1+1");
   // Every byte of the exact file, which stays as it is for programs.
   expect(parsed(exact.bytes.toString()).slice(1).map(([key]) => key)).toEqual(keys);
-  const read = await page.evaluate(async (bytes) => {
-    const { withoutMarks } = await import("./share/sheet.js");
-    return [...withoutMarks(Uint8Array.from(bytes).subarray(3))];
-  }, [...sheet.bytes]);
+  const read = await page.evaluate(async ([bytes, name]) => {
+    const { unescaped } = await import("./keys/spreadsheet.js");
+    return [...(await (await unescaped(new Blob([Uint8Array.from(bytes)]), name)).bytes())];
+  }, [[...sheet.bytes], sheet.name]);
   expect(Buffer.from(read).toString()).toBe(exact.bytes.toString());
   // And as a person opens it.
   await closeMenu(page);

@@ -1,5 +1,6 @@
 // What can be taken along: a link, code for another page, Markdown, a picture, a table.
 
+import { loadedEngine } from '../base/engine.js';
 import { isAlone } from '../base/files.js';
 import { withoutImported } from '../base/imported.js';
 import { toFragment } from '../base/link.js';
@@ -9,7 +10,6 @@ import { Choice, copyInto, freshId } from '../ui/controls.js';
 import { el, setAttribute, setText } from '../ui/dom.js';
 import { pageAddress, presetPage, shortAddress, siteOf } from './address.js';
 import { AT_ONCE, csv } from './csv.js';
-import { hasMarks } from './sheet.js';
 import { disclosure, settingsLink, withImported } from './disclosure.js';
 import { exported } from './exported.js';
 import { fileName, maySave, offlineFile, save } from './files.js';
@@ -330,7 +330,7 @@ export class ShareBox {
     let hasFormulas = false;
     for (const part of parts) {
       made.push(new Blob([/** @type {BlobPart} */ (part)]));
-      hasFormulas ||= hasMarks(made.length === 1 ? part.subarray(3) : part);
+      hasFormulas ||= loadedEngine()?.hasEscapedFormulas(made.length === 1 ? part.subarray(3) : part) ?? true;
       this.working.goesOn(words, words.text('data.reading', { n: made.length * AT_ONCE }), () => this.#writing.abort());
       await new Promise((resume) => setTimeout(resume));
       if (signal.aborted) break;

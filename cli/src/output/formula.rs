@@ -1,42 +1,16 @@
 //! Finds the CSV cells that a spreadsheet would run.
-//!
-//! `--spreadsheet` escapes every cell that starts with `=`, `+`, `-` or `@`. This rule is narrower, since a match stops the output, and
-//! keys such as `+62812`, `-5` and `@acme` are common.
 
 use copartition::partitioner::catalog::ROWS;
-use copartition::say::{Words, names};
-
-/// A spreadsheet that expects another separator ignores the quotes, and starts a cell after these.
-const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
+use copartition::say::{Words, formula, names};
 
 /// The first cell with a formula in whole rows of CSV, without its quotes.
 pub fn find(csv: &[u8], words: &Words) -> Option<String> {
-    // Every formula has one of these.
-    memchr::memchr3(b'=', b'(', b'|', csv)?;
-    let mut is_quoted = false;
-    let text = String::from_utf8_lossy(csv);
-    let fields = text.split(|character| {
-        is_quoted ^= character == '"';
-        !is_quoted && matches!(character, ',' | '\n')
-    });
-    let mut cells =
-        fields.map(|field| field.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(field));
-    cells.find(|cell| has_formula(cell) && !lists_clients(cell, words)).map(|cell| cell.replace("\"\"", "\""))
-}
-
-/// Whether a part of the cell starts with `=`, or starts with `+`, `-` or `@` and is followed by a call: `SUM(` or DDE's `cmd|`.
-fn has_formula(cell: &str) -> bool {
-    let (mut previous, mut follows_sign) = (SEPARATORS[0], false);
-    cell.chars().any(|character| {
-        let before = std::mem::replace(&mut previous, character);
-        match character {
-            '=' => return SEPARATORS.contains(&before),
-            '(' | '|' => return follows_sign && before.is_alphabetic(),
-            '+' | '-' | '@' => follows_sign |= SEPARATORS.contains(&before),
-            _ => {}
-        }
-        false
-    })
+    // Every formula in ASCII has one of these.
+    if csv.is_ascii() {
+        memchr::memchr3(b'=', b'(', b'|', csv)?;
+    }
+    let mut formulas = formula::fields(csv).filter(|field| formula::is_formula(field)).map(String::from_utf8_lossy);
+    formulas.find(|cell| !lists_clients(cell, words)).map(|cell| cell.replace("\"\"", "\""))
 }
 
 /// Whether the cell has only our own names of clients. One of them starts with `@`, and another has parentheses.
@@ -59,14 +33,9 @@ mod tests {
     }
 
     #[test]
-    fn a_formula_is_found_in_any_part_of_a_cell() {
-        for formula in
-            ["=", "=1+1", "@SUM(A1)", "+HYPERLINK(\"x\",1)", "-2+3+cmd|' /C calc'!A0", "-СУММ(1)", "+\";\"&T(1)"]
-        {
-            for before in ["", "a;", "\t", "a\n", "a\r", "-5;"] {
-                let cell = [before, formula].concat();
-                assert_eq!(find(row(&cell).as_bytes()), Some(cell));
-            }
+    fn a_formula_is_found_in_any_cell() {
+        for cell in ["=1+1", "＝1+1", "\0=1+1", "+HYPERLINK(\"x\",1)", "a\n-cmd|x"] {
+            assert_eq!(find(row(cell).as_bytes()).as_deref(), Some(cell));
         }
         assert_eq!(find(b"=header,b\n1,2\n").as_deref(), Some("=header"));
         assert_eq!(find(b"\xff,1\n2,=3\n").as_deref(), Some("=3"));
@@ -80,24 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn ordinary_keys_are_no_formulas() {
-        for cell in [
-            "+62812",
-            "-5",
-            "@acme",
-            "+1 (555) 010",
-            "-5|7",
-            "a=1",
-            "a,=1",
-            "'=1",
-            "f(x)",
-            "a-f(x)",
-            "f(x);-5",
-            "\tx",
-            "",
-        ] {
-            assert_eq!(find(row(cell).as_bytes()), None, "{cell}");
-        }
+    fn a_sign_and_a_call_in_different_cells_are_no_formula() {
         assert_eq!(find(b"-5,f(x)\n@acme\nf(x)\n"), None);
     }
 }

@@ -2,7 +2,7 @@
 
 use alloc::{string::ToString, vec::Vec};
 
-use super::CsvForm;
+use super::{CsvForm, formula};
 
 pub(super) struct Writer {
     pub bytes: Vec<u8>,
@@ -52,10 +52,8 @@ impl Writer {
         let quote = needs_quotes(field).then_some(b'"');
         self.bytes.extend(quote);
         for (index, &byte) in field.iter().enumerate() {
-            // A spreadsheet that expects another separator ignores the quotes, and starts a cell inside the field.
-            let may_start_cell = index == 0 || b";\t\n\r".contains(&field[index - 1]);
-            if self.form.for_sheets && may_start_cell && looks_like_formula(&field[index..]) {
-                self.bytes.push(b'\'');
+            if self.form.for_sheets && formula::needs_escape(field, index) {
+                self.bytes.push(formula::ESCAPE);
             }
             if byte == b'"' {
                 self.bytes.push(b'"');
@@ -78,12 +76,6 @@ fn is_plain(field: &[u8]) -> bool {
 fn needs_quotes(field: &[u8]) -> bool {
     let Ok(text) = core::str::from_utf8(field) else { return true };
     text.is_empty() || text.trim() != text || text.starts_with('\u{feff}') || text.contains(['"', ',', '\r', '\n'])
-}
-
-/// Whether a spreadsheet would evaluate the field. Leading apostrophes are ignored, so that removing one always undoes the escaping.
-fn looks_like_formula(field: &[u8]) -> bool {
-    let first = field.iter().find(|byte| **byte != b'\'');
-    first.is_some_and(|byte| b"=+-@\t\r".contains(byte))
 }
 
 #[cfg(test)]
@@ -127,6 +119,9 @@ mod tests {
             ("a;=2;b", "a;'=2;b"),
             ("a\r=2", "\"a\r'=2\""),
             ("\tt", "\"'\tt\""),
+            ("\nt", "\"'\nt\""),
+            ("\0=1", "'\0=1"),
+            ("＝1;＠x", "'＝1;'＠x"),
             ("'plain", "'plain"),
         ] {
             assert_eq!(String::from_utf8(written(&[Some(field.as_bytes())], true)), Ok([text, "\r\n"].concat()));

@@ -184,6 +184,8 @@ export function choices(): Choices;
 
 export function commonClients(): string[];
 
+export function hasEscapedFormulas(csv: Uint8Array | number[]): boolean;
+
 export function headLength(): number;
 
 export function joinKeys(first: Uint8Array | number[], second: Uint8Array | number[]): Uint8Array;
@@ -197,6 +199,8 @@ export function splitList(text: string): SplitList | undefined;
 export function start(): void;
 
 export function toMdx(html: string): string;
+
+export function unescapeFormulas(csv: Uint8Array | number[]): Uint8Array;
 
 export function withoutImported(text: string): string;
 
