@@ -2,6 +2,7 @@
 
 mod key;
 mod observed;
+mod total;
 mod warnings;
 
 use alloc::{string::String, vec::Vec};
@@ -28,6 +29,7 @@ use crate::{
 };
 use key::KeyDecoder;
 use observed::Partitions;
+use total::TotalRow;
 pub use warnings::warnings;
 
 /// From this many distinct rows on, the start of the input predicts the size of the table.
@@ -64,6 +66,7 @@ pub struct Gatherer {
     key: KeyColumn,
     reader: Reader,
     picker: Picker,
+    total_row: TotalRow,
     decodes_longs: bool,
     /// The input's size in bytes, if it is known and memory has not been reserved for it yet.
     size: Option<usize>,
@@ -170,7 +173,8 @@ impl Gatherer {
             is_text: !matches!(shape.form, Form::KcatLength | Form::Raw) && !shape.coding.base64,
             repair: shape.coding.repair,
         };
-        Self { decoder: Decoder::new(shape.encoding), key, reader, picker, decodes_longs: false, size: None, fed: 0 }
+        let (decoder, total_row) = (Decoder::new(shape.encoding), TotalRow::new(shape, choice));
+        Self { decoder, key, reader, picker, total_row, decodes_longs: false, size: None, fed: 0 }
     }
 
     /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
@@ -204,7 +208,9 @@ impl Gatherer {
 
     /// Parses the next chunk of the input, which may end anywhere. It never fails: problems are recorded in [`Table::notes`].
     pub fn feed(&mut self, chunk: &[u8]) {
-        self.reader.feed(&self.decoder.feed(chunk), &mut self.picker);
+        let text = self.decoder.feed(chunk);
+        self.total_row.feed(&text);
+        self.reader.feed(&text, &mut self.picker);
         self.fed = self.fed.saturating_add(chunk.len());
         let table = &mut self.picker.table;
         table.counter().flush();
@@ -232,6 +238,7 @@ impl Gatherer {
     /// [`Seen::new`](crate::scenario::Seen::new) expects.
     pub fn finish_seeing(mut self) -> (Table, Option<Table>) {
         let (rest, cut) = self.decoder.finish();
+        self.total_row.feed(&rest);
         self.reader.feed(&rest, &mut self.picker);
         let line = self.reader.line();
         self.reader.finish(&mut self.picker);
@@ -240,7 +247,7 @@ impl Gatherer {
         }
         self.picker.table.counter().finish();
         self.picker.observed.iter_mut().for_each(Partitions::flush);
-        self.picker.skip_total();
+        self.total_row.skip(&mut self.picker.table, self.picker.observed.as_mut());
         self.picker.table.unread_partition = self.picker.observed.as_mut().and_then(Partitions::first_unread);
         if self.picker.may_be_scan {
             self.picker.table.skip_repeats_of_scan();
@@ -302,22 +309,6 @@ struct Picker {
 }
 
 impl Picker {
-    /// Skips a last row that is labelled as a total, if its numbers bear that out.
-    fn skip_total(&mut self) {
-        let Some((label, weight)) = self.table.total_row().filter(|_| self.has_nulls) else { return };
-        let is_total = if self.weight.is_some() {
-            weight.thousandths() > 0 && weight.plus(weight) == self.table.total()
-        } else {
-            weight == Weight::ONE && self.observed.as_ref().is_some_and(|observed| observed.is_total(label))
-        };
-        if is_total {
-            if let Some(observed) = &mut self.observed {
-                observed.skip_total(label);
-            }
-            self.table.skip_last();
-        }
-    }
-
     /// Adds plain rows from this line on, and returns their length and their number.
     fn add_plain<'a>(&mut self, line: u32, mut keys: impl PlainKeys<'a>) -> (usize, u32) {
         let (mut batch, mut count) = (Vec::new(), 0);

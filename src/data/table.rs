@@ -260,17 +260,23 @@ impl Table {
         }
     }
 
-    /// The label and weight of the last row, if it is labelled as a total: spreadsheets and `ROLLUP` put one there.
-    pub(super) fn total_row(&self) -> Option<(&[u8], Weight)> {
-        let row = self.len().checked_sub(1).filter(|row| *row >= 2)?;
-        let label = (0..self.width).filter_map(|column| self.cell(row, column)).find(|cell| names_total(cell))?;
-        Some((label, *self.rows.entries().values.last()?))
+    /// The weight of each row.
+    pub(super) fn weights(&self) -> &[Weight] {
+        &self.rows.entries().values
     }
 
-    /// Removes the last row and counts it as skipped.
-    pub(super) fn skip_last(&mut self) {
-        let Some(&weight) = self.rows.entries().values.last() else { return };
-        self.rows.remove_last();
+    pub(super) fn cells(&self, row: usize) -> impl Iterator<Item = Option<&[u8]>> {
+        (0..self.width).map(move |column| self.cell(row, column))
+    }
+
+    /// Takes one input row with this weight out of a distinct row of a finished table, and counts it as skipped.
+    pub(super) fn skip(&mut self, row: usize, weight: Weight) {
+        let Some(sum) = self.rows.value_mut(row) else { return };
+        *sum = sum.minus(weight);
+        if *sum == Weight::default() {
+            remove(&mut self.rows, row);
+            self.null_row = self.null_row.filter(|null| *null != row).map(|null| null - usize::from(null > row));
+        }
         self.total = self.total.minus(weight);
         (self.rows_read, self.passed) = (self.rows_read.saturating_sub(1), self.passed.saturating_add(1));
     }
@@ -376,10 +382,13 @@ impl From<Table> for scenario::Table {
     }
 }
 
-/// Whether a cell says that its row is the sum of the others.
-fn names_total(cell: &[u8]) -> bool {
-    const TOTALS: [&str; 9] =
-        ["total", "grand total", "sum", "jumlah", "gesamt", "gesamtergebnis", "summe", "totale", "total general"];
-    let cell = cell.strip_suffix(b":").unwrap_or(cell);
-    TOTALS.iter().any(|total| cell.trim_ascii().eq_ignore_ascii_case(total.as_bytes()))
+/// Removes a row of a finished counter. Unless it is the last, the others are copied.
+pub(super) fn remove<T: Tally + Default>(counter: &mut Counter<T>, row: usize) {
+    if row + 1 == counter.entries().values.len() {
+        return counter.remove_last();
+    }
+    let entries = counter.take_entries();
+    for (_, (key, value)) in entries.iter().enumerate().filter(|(index, _)| *index != row) {
+        counter.add_unindexed(key, value);
+    }
 }

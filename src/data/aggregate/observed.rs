@@ -8,7 +8,7 @@ use alloc::{
 use crate::{
     data::{
         counter::{Counter, Tally},
-        table::{NULL, TABLE_LIMIT, Table},
+        table::{NULL, TABLE_LIMIT, Table, remove},
         text::{
             cells::{Cell, Cells},
             lossy,
@@ -118,10 +118,11 @@ impl Partitions {
         own.is_none_or(|own| own > highest && [sum, count].contains(&own))
     }
 
-    /// Removes the last record if it is the total with this label.
+    /// Removes the record of the total with this label, if it has a partition.
     pub(super) fn skip_total(&mut self, label: &[u8]) {
-        if self.iter().last().is_some_and(|(key, ..)| key == Some(label)) {
-            self.pairs.remove_last();
+        let row = self.iter().position(|(key, ..)| key == Some(label));
+        if let Some(row) = row {
+            remove(&mut self.pairs, row);
         }
     }
 
