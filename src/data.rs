@@ -52,7 +52,11 @@ pub use table::{TABLE_LIMIT, Table};
 pub(crate) use {
     format::{multiline::unfold, values::length as json_length},
     model::names::Meaning,
-    text::{banner::is_certain_banner, comment, time::epoch_seconds},
+    text::{
+        banner::{continued_command, is_certain_banner},
+        comment,
+        time::epoch_seconds,
+    },
 };
 
 /// A whole input as UTF-8, without its byte order mark.

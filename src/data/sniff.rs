@@ -37,6 +37,7 @@ use alloc::vec::Vec;
 use super::{
     format::{self, Schema},
     model::{Choice, Form, Options, Shape, UnknownColumn},
+    text::banner::continued_command,
 };
 use ambiguity::Evidence;
 use columns::SampleTable;
@@ -105,12 +106,16 @@ struct Sniffer {
 impl Sniffer {
     fn new(input: &[u8], options: &Options) -> Self {
         let head = Head::of(input);
+        let command = if options.form == Some(Form::Raw) { &[] } else { continued_command(&head.text) };
+        let command_lines = command.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty()).count();
+        let command_len = command.len();
+        let head = if command_len > 0 { head.without(command_len, &|_| false) } else { head };
         let dialect = head.dialect_for(options);
         let Uncommented { head, dialect, above, lines_above } = Uncommented::of(&head, dialect.form, options)
             .unwrap_or(Uncommented { head, dialect, above: 0, lines_above: 0 });
         let mut layout = Layout::of(&head, dialect, options);
-        layout.dialect.before += above;
-        layout.titles += lines_above;
+        layout.dialect.before += command_len + above;
+        layout.titles += command_lines as u32 + lines_above;
         let schema = format::schema(&head.text, &layout.dialect, &layout.names, &layout.rows);
         let table = SampleTable::of(&layout.dialect, &layout.names, &layout.rows, layout.width, head.is_complete);
         Self { head, layout, schema, table }

@@ -66,6 +66,7 @@ pub struct Sample {
 
 impl Sample {
     pub fn of(bytes: &[u8]) -> Self {
+        let bytes = &bytes[data::continued_command(bytes).len()..];
         let start = data::to_utf8(bytes.get(..HEAD_BYTES).unwrap_or(bytes));
         let unfolded = data::unfold(&start, bytes.len() < HEAD_BYTES);
         let bytes = unfolded.as_deref().unwrap_or(bytes);
@@ -272,7 +273,9 @@ impl Sample {
         let is_cluster_key = Field::named(self.key_name()).is_some() || self.key_name().ends_with("__name__");
         let has_lag = fields.iter().any(|field| field.is_lag());
         let is_located = fields.contains(&Field::Partition) && fields.len() > 2;
-        (is_located && (is_cluster_key || (has_lag && self.key_meaning() != Meaning::Key)))
+        let names_partitions = |column: &Column| column.name.to_ascii_lowercase().contains("partition");
+        (Field::named(self.key_name()) == Some(Field::Topic) && self.shape.columns.iter().any(names_partitions))
+            || (is_located && (is_cluster_key || (has_lag && self.key_meaning() != Meaning::Key)))
             || (fields.contains(&Field::Partition) && self.has_column(&["leader", "replicas", "isr"]))
     }
 
@@ -344,17 +347,23 @@ impl Sample {
             2 * rows * columns.len() + 4 >= members
                 && (columns.len() == 1 || self.has_named_key() || choice.weight.is_some())
         } else if form.has_objects() && rows == 1 {
-            // One short object can be a JSON key.
-            let is_key = lines.len() == 1 && columns.len() <= 4;
-            (is_key || self.has_key_column() || self.text.trim_start().starts_with('['))
-                && !syntax::has_secret(&self.text)
+            // One short object can be a JSON key. An array around a document does not make it a row.
+            let is_in_array = self.text.trim_start().starts_with('[');
+            let is_row = if is_in_array { self.has_named_key() } else { lines.len() == 1 && columns.len() <= 4 };
+            (is_row || self.has_key_column()) && !syntax::has_secret(&self.text)
         } else {
             true
         };
         let is_setting = |key: &&str| key.contains('=') && syntax::has_secret(key);
         let is_environment =
             columns.len() == 2 && self.has_column(&["name"]) && self.has_column(&["value"]) && !columns[1].is_number;
-        if is_rows && !is_environment && !self.keys().iter().any(is_setting) {
+        // A list is a value, unless its column is called the key.
+        let is_list = |key: &&str| key.starts_with('[') && key.ends_with(']');
+        let has_lists = form.has_objects() && self.key_meaning() != Meaning::Key && {
+            let keys = self.keys();
+            !keys.is_empty() && keys.iter().all(is_list)
+        };
+        if is_rows && !is_environment && !has_lists && !self.keys().iter().any(is_setting) {
             self.foreign_keys()
         } else {
             Some(TextKind::Json)

@@ -2,6 +2,7 @@
 
 mod changes;
 mod columns;
+mod commands;
 mod comments;
 mod damage;
 mod files;
@@ -10,6 +11,7 @@ mod layouts;
 mod multiline;
 mod plain;
 mod tables;
+mod totals;
 
 use std::{collections::BTreeMap, rc::Rc};
 

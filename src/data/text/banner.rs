@@ -181,12 +181,43 @@ fn is_prompt(line: &[u8]) -> bool {
             .iter()
             .any(|word| typed.get(..word.len()).is_some_and(|start| start.eq_ignore_ascii_case(word.as_bytes())))
     };
+    // The second word may follow `env` or `export`.
+    let sets_variable = || typed.split(|byte| *byte == b' ').take(2).any(is_assignment);
     match prompt.last() {
-        Some(b'$' | b'#' | b'%') if typed.is_empty() || begins(&COMMANDS) => true,
+        Some(b'$' | b'#' | b'%') if typed.is_empty() || begins(&COMMANDS) || sets_variable() => true,
         Some(b'>' | b'#') => begins(&QUERIES) || prompt == b">>>",
+        // Copied without its prompt, it may still have a password.
+        _ if is_assignment(prompt) => {
+            let program = typed.split(|byte| *byte == b' ').find(|word| !is_assignment(word));
+            COMMANDS.iter().any(|command| program == Some(command.as_bytes()))
+        }
         // ClickHouse, DuckDB
         _ => matches!(prompt, b":)" | b"D") && begins(&QUERIES),
     }
+}
+
+/// Whether a word sets an environment variable.
+fn is_assignment(word: &[u8]) -> bool {
+    let is_name = |byte: &&u8| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_');
+    word.first().is_some_and(u8::is_ascii_uppercase) && word.iter().find(|byte| !is_name(byte)) == Some(&b'=')
+}
+
+/// The start of a text up to the end of a shell command that goes on after a backslash; empty unless only banners are above one.
+///
+/// The further lines of a command have no mark of their own, so they cannot be skipped one by one.
+pub(crate) fn continued_command(text: &[u8]) -> &[u8] {
+    let (mut read, mut end, mut is_continued) = (0, 0, false);
+    for line in text.split_inclusive(|byte| *byte == b'\n') {
+        read += line.len();
+        let line = line.trim_ascii();
+        if is_continued {
+            end = read;
+        } else if !line.is_empty() && !is_certain_banner(line) {
+            break;
+        }
+        is_continued = line.ends_with(b"\\") && (is_continued || is_prompt(line));
+    }
+    &text[..end]
 }
 
 #[cfg(test)]
@@ -217,6 +248,9 @@ mod tests {
             "sam@laptop ~ % ",
             "(venv) [sam@host app]$ kcat -C",
             "sam@host:~/app$",
+            "$ REDISCLI_AUTH=plum redis-cli --scan",
+            "REDISCLI_AUTH=plum LANG=C redis-cli --scan",
+            "sam@laptop ~ % export KCAT_CONFIG='a b'",
             "> --property print.key=true",
             "=== DB 0 ===",
             ">>> df.region.value_counts()",
@@ -240,6 +274,8 @@ mod tests {
             "Time",
             "sam@example.org 5 %x",
             "$5 off",
+            "$ tenant=7",
+            "REGION=eu catalog",
             "D day",
             "user#1 from x1",
         ] {

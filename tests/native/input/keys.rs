@@ -165,3 +165,26 @@ fn keys_that_resemble_output_stay_keys() {
         assert!(is_keys(text), "{text}");
     }
 }
+
+#[test]
+fn topics_with_their_partitions_are_no_keys() {
+    let rule = "+--------+------------+\n";
+    let grid =
+        format!("{rule}| topic  | partitions |\n{rule}| totals | {{0, 1}}     |\n| orders | {{0}}        |\n{rule}");
+    assert!(!is_keys(&grid));
+    assert!(!is_keys("topic,partition_count\ntotals,12\norders,6\n"));
+    assert!(is_keys("topic,count\nsports,12\npolitics,6\n"));
+}
+
+#[test]
+fn the_values_of_a_dump_in_an_array_are_no_keys() {
+    for dump in [
+        "[\n  {\n    \"audit:queue\": [\n      \"opened\",\n      \"closed\"\n    ]\n  }\n]\n",
+        r#"[{"page:home": "cached", "page:cart": "stale"}]"#,
+        r#"[{"audit:queue": ["opened"]}, {"audit:queue": ["closed"]}]"#,
+    ] {
+        assert!(!is_keys(dump), "{dump}");
+    }
+    assert!(is_keys(r#"[{"user_id": 7, "plan": "free"}]"#));
+    assert!(is_keys(r#"[{"key": ["acme", 7]}, {"key": ["acme", 8]}]"#));
+}
