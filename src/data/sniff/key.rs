@@ -2,8 +2,8 @@
 //!
 //! The candidates are the ids, repeating ones first, and then the categories; without a header, only the ids. The most skewed
 //! other columns that repeat fill the free cards, except times, fractions, prose and credentials. Of two columns that determine
-//! each other, only one is compared. A column that is constant at the start of a longer file comes last, since the file may be
-//! sorted by it.
+//! each other, only one is compared. A column that is constant at the start of a longer file follows, since the file may be
+//! sorted by it. Any two unique columns determine each other, which proves nothing, so a further one that is named as an id comes last.
 
 use alloc::vec::Vec;
 use core::cmp::Reverse;
@@ -211,12 +211,16 @@ impl<'a> Ranking<'a> {
         };
         let mut others: Vec<_> = self.columns.iter().filter_map(reason).collect();
         others.order_by(|(one, _), (other, _)| one.cmp(other));
-        let mut all = Vec::from([key]);
+        let (mut all, mut unique_ids) = (Vec::from([key]), Vec::new());
         for (_, place) in others {
+            let index = place as usize;
             if !all.iter().any(|chosen| table.determine_each_other(*chosen, place)) {
                 all.push(place);
+            } else if table.profiles[index].is_unique() && Hint::of(&table.columns[index].name) == Hint::Id {
+                unique_ids.push(place);
             }
         }
+        all.append(&mut unique_ids);
         if self.has_own_name(key) && self.rank_of(key).is_some() { all.split_off(1) } else { Vec::new() }
     }
 

@@ -248,3 +248,12 @@ fn the_headline_names_a_key_column_that_was_guessed() {
     assert!(guessed.starts_with("Keyed by action, "), "{guessed}");
     assert!(!said(&load(&table("user_id,price", 200, row))).contains("Keyed by"));
 }
+
+#[test]
+fn an_id_that_does_not_repeat_in_a_short_file_is_still_offered() {
+    let row =
+        |row| format!("{},{},m-{},n{row}x", 4100 + 37 * row, ["view", "like", "share"][row as usize % 3], 7 * row);
+    let shape = look(table("event_id,kind,member_id,member_name", 10, row).as_bytes());
+    let others: Vec<_> = shape.alternatives().iter().map(|column| name(&shape, *column)).collect();
+    assert_eq!(others, ["kind", "member_id"]);
+}
