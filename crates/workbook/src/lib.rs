@@ -14,6 +14,9 @@ use calamine::{DataRef, ExcelDateTime, Reader, SheetType, SheetVisible, Style, X
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
+/// A spreadsheet keeps 15 digits of a number.
+const ROUNDED_FROM: f64 = 1e15;
+
 /// A sheet with its name.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Sheet {
@@ -171,6 +174,10 @@ fn write(cell: &DataRef, digits: usize, text: &mut String) {
     // Nothing fails that writes into a text.
     let _ = match cell {
         DataRef::Empty => Ok(()),
+        // As the spreadsheet shows it. In full, it would pass for an exact id.
+        DataRef::Float(number) if number.abs() >= ROUNDED_FROM => {
+            text.write_str(&format!("{number:E}").replace('E', "E+"))
+        }
         DataRef::Float(number) if number.fract() == 0.0 => write!(text, "{number:0digits$.0}"),
         DataRef::DateTime(time) => date(time, text),
         DataRef::Bool(is) => text.write_str(if *is { "TRUE" } else { "FALSE" }),

@@ -82,3 +82,10 @@ fn a_damaged_sheet_is_listed_and_fails_only_if_it_is_read() {
     assert_eq!(read(&file, None), Ok(sheet("EU", "1,2\n", &["US"])));
     assert_eq!(read(&file, Some("US")), Err(Fault::Damaged));
 }
+
+#[test]
+fn a_number_of_more_than_15_digits_gets_no_invented_digits() {
+    let rows = ["999999999999999", "1e15", "1.234567890193457e+18"].map(|id| format!("<row><c><v>{id}</v></c></row>"));
+    let csv = "999999999999999\n1E+15\n1.234567890193457E+18\n";
+    assert_eq!(read(&workbook(&[("A", "visible", &rows.concat())]), None), Ok(sheet("", csv, &[])));
+}
