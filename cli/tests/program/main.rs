@@ -175,8 +175,9 @@ fn packed_files_are_opened() {
         assert!(since.contains(row), "{row} in {since}");
     }
     for (file, said) in [
-        (&two[..two.len() - 9], "This file is damaged or incomplete"),
-        (&book[..3000], "This file is damaged or incomplete"),
+        (&two[..two.len() - 9], "This file is damaged, incomplete or followed by other data"),
+        (&book[..3000], "This file is damaged, incomplete or followed by other data"),
+        (&[&two[..], &[0; 512]].concat(), "followed by other data"),
         (&open("locked.xlsx"), "This workbook has a password"),
         (&open("swelling.xlsx"), "This workbook is too large"),
         (&open("keys.zip"), "decompress the file"),
