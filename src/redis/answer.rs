@@ -140,6 +140,12 @@ impl<'a> Connection<'a> {
         Self { cluster, server: Server::default(), node, here, down, asking: false, transaction: None, sent: 0 }
     }
 
+    /// A new connection to a master of the same cluster. Unlike [`new`](Self::new), it does not examine every slot.
+    #[cfg(feature = "report")]
+    pub(crate) const fn to_node(&self, node: u16) -> Self {
+        Self { node, asking: false, transaction: None, sent: 0, ..*self }
+    }
+
     /// Sets the server version that this connection simulates. The default is Redis 7.0.
     #[doc(alias = "with_server")]
     #[must_use]

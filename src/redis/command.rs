@@ -10,6 +10,7 @@
 //! Source: `redis/redis` 7.0.15, `src/db.c`, `getKeysFromCommand` and the functions it calls; `src/server.c`, `lookupCommand`; and each
 //! server's reply to `COMMAND`.
 
+mod index;
 mod keys;
 pub(super) mod positions;
 mod specs;
@@ -77,10 +78,10 @@ pub enum Found {
 /// assert_eq!(copartition::redis::command::all().iter().filter(|command| !command.newer).count(), 366);
 /// ```
 pub fn all() -> Vec<Command> {
-    table().collect()
+    commands_in(TABLE.lines()).collect()
 }
 
-fn table() -> impl Iterator<Item = Command> {
+fn commands_in(lines: impl Iterator<Item = &'static str>) -> impl Iterator<Item = Command> {
     let commands = |line: &'static str| {
         let (head, names) = line.split_once(' ')?;
         let (head, container) = head.split_once('|').unwrap_or((head, ""));
@@ -92,7 +93,7 @@ fn table() -> impl Iterator<Item = Command> {
         let (keys, arity) = (Keys::from_letter(letter), integer(arity).unwrap_or_default() as i8);
         Some(names.split(' ').map(move |name| Command { container, name, arity, keys, newer, servers, letter }))
     };
-    TABLE.lines().filter_map(commands).flatten()
+    lines.filter_map(commands).flatten()
 }
 
 /// Looks up the command that `words` starts with, ignoring case: first in Redis 7.0, then in the other supported servers.
@@ -139,7 +140,7 @@ fn find_among(words: &[Vec<u8>], is_known: impl Fn(&Command) -> bool) -> Found {
     let (first, second) = (word(words, 0), words.get(1));
     let mut found = Found::UnknownCommand;
     let mut sub = None;
-    for command in table().filter(is_known) {
+    for command in commands_in(index::lines_with(first)).filter(is_known) {
         let of_container = !command.container.is_empty();
         let name = if of_container { command.container } else { command.name };
         if !first.eq_ignore_ascii_case(name.as_bytes()) {

@@ -16,7 +16,7 @@ use crate::{
         keys::{NEVER_HOT, SMALL_LIST},
     },
     redis::{Slot, cluster::Cluster, hashed_range, slot},
-    scenario::{Reading, Redis, Scenario, Weight},
+    scenario::{Reading, Redis, Scenario, Table, Weight},
 };
 
 #[cfg(any(test, all(feature = "wasm", target_arch = "wasm32")))]
@@ -265,12 +265,8 @@ pub(super) fn report(
         slots_used: current.load.slots_used(),
         hot_tags: by_strategy.hot_tags(&current.load, &owners),
         command: if *rename == Rename::Keep {
-            let mut command = match placements {
-                Some(placements) => {
-                    cached_command_report(redis, table, &cluster, &owners, command_example, placements)?
-                }
-                None => command::report(redis, &cluster, &owners, None),
-            };
+            let rows = placements.map_or(&*scenario.rows, |placements| placements.rows);
+            let mut command = cached_command_report(redis, table, &cluster, &owners, command_example, rows, budget)?;
             if let Some(what_if) = &what_if {
                 command.spell_fix_as(&what_if.when_on, redis, &cluster, &owners);
             }
@@ -299,9 +295,11 @@ fn cached_command_report(
     cluster: &Cluster,
     owners: &Owners,
     example: Option<&Placed>,
-    placements: &Placements,
+    rows: &Table,
+    budget: &Budget,
 ) -> Resumable<CommandReport> {
     static COMMANDS: Job<(Redis, Option<u32>), CommandReport> = Job::with_cache_size(2);
+    let example = example.filter(|_| redis.command.is_none());
     let compute = || {
         let names = example.map(|key| table.of_listed([key.key, key.key_b]));
         let mut report = command::report(redis, cluster, owners, names.clone());
@@ -314,8 +312,8 @@ fn cached_command_report(
         }
         Ok(report)
     };
-    let at = (placements.rows.cache(), (redis.clone(), example.map(|key| key.id)));
-    Ok(Rc::unwrap_or_clone(COMMANDS.once(at, placements.budget, 0, compute)?))
+    let at = (rows.cache(), (redis.clone(), example.map(|key| key.id)));
+    Ok(Rc::unwrap_or_clone(COMMANDS.once(at, budget, 0, compute)?))
 }
 
 /// The Redis keys with the input key as their hash tag; `None` unless patterns split them now and that tag puts them in one slot.

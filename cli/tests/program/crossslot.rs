@@ -65,3 +65,20 @@ fn a_few_commands_get_no_more_than_they_show() {
     assert!(answer("- redis.tags=on", "RPUSH urgent 1\nBLPOP urgent routine 5").contains("commands run"));
     assert!(answer("-", "RPUSH {mail}:new 1\nLMOVE {mail}:new {mail}:sent LEFT RIGHT").contains("one slot for both"));
 }
+
+#[test]
+fn a_long_command_is_split_into_one_per_slot_in_the_order_of_its_keys() {
+    let keys: Vec<_> = (0..2_000).map(|n| format!("k{n}")).collect();
+    let slot = |key: &str| copartition::redis::slot(key.as_bytes());
+    let mut parts: Vec<Vec<&str>> = Vec::new();
+    for key in &keys {
+        match parts.iter_mut().find(|part| slot(part[0]) == slot(key)) {
+            Some(part) => part.push(key),
+            None => parts.push(vec![key]),
+        }
+    }
+    let answer = crate::out(&format!("redis MGET {}", keys.join(" ")), None);
+    let commands = answer.lines().filter_map(|line| line.trim().strip_prefix("MGET "));
+    assert!(parts.len() < keys.len());
+    assert_eq!(commands.map(|keys| keys.split(' ').collect::<Vec<_>>()).collect::<Vec<_>>(), parts);
+}

@@ -18,7 +18,8 @@ impl Report {
         let groups = || blocks.iter().filter(|block| block.is_group());
         let pinned = groups().find(|group| self.settings.pin.is_some_and(|id| group.has_key(id)));
         let group = pinned.or_else(|| groups().find(|group| group.stray().is_some())).or_else(|| groups().next())?;
-        let is_relative = |member: &&Member| group.has_key(member.id) || has_part(&member.input, &group.part);
+        let ids: BTreeSet<u32> = tree_of(group.members.iter().map(|member| member.id));
+        let is_relative = |member: &&Member| ids.contains(&member.id) || has_part(&member.input, &group.part);
         Some(Example { group, relatives: blocks.iter().flat_map(|block| &block.members).filter(is_relative).collect() })
     }
 }

@@ -6,13 +6,12 @@
 //! name, so it is not enough. If the keys differ before the tag and in their numbers after it, the tag is an attribute such as a
 //! status, and splitting the command ranks first.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{COMMAND_FIELD, Parsed, batches};
 use crate::{
-    redis::{
-        Slot, client::Client, hashed_range, redact, script, server::Server, slot, split::Split, tag::around_key, typed,
-    },
+    order::tree_of,
+    redis::{client::Client, hashed_range, redact, script, server::Server, slot, split::Split, tag::around_key, typed},
     report::{
         fix::{Fix, FixKind, Requirement, Risk, Target},
         redis::families,
@@ -112,19 +111,21 @@ const SCRIPT_HEADER_WORDS: u32 = 3;
 ///
 /// A key gets the same new name in every command.
 fn hash_tag_fix(kind: FixKind, typed_commands: &[Parsed]) -> Option<Fix> {
-    let mut renames: Vec<Rename> = Vec::new();
+    let mut renames = Renames::new();
     let mut every_batch_keeps_a_name = true;
     for batch in batches(typed_commands).filter(|batch| spans_slots(batch)) {
         let tagged = tag_keys(batch)?;
         every_batch_keeps_a_name &= tagged.keeps_a_name;
-        renames.extend(keys(batch).into_iter().zip(tagged.keys).map(|(old, new)| Rename { old, new }));
+        for (old, new) in keys(batch).into_iter().zip(tagged.keys) {
+            renames.entry(old).or_insert(new);
+        }
     }
     rename_fix(kind, typed_commands, &renames, every_batch_keeps_a_name)
 }
 
 /// The fix with hash tags that gives every key this new name.
 pub(super) fn with_names(typed_commands: &[Parsed], name: &dyn Fn(&[u8]) -> Vec<u8>) -> Option<Fix> {
-    let renames: Vec<_> = keys(typed_commands).into_iter().map(|old| Rename { old, new: name(old) }).collect();
+    let renames = tree_of(keys(typed_commands).into_iter().map(|old| (old, name(old))));
     let keeps_a_name = |batch: &[Parsed]| !spans_slots(batch) || keys(batch).into_iter().any(|key| name(key) == key);
     rename_fix(FixKind::HashTags, typed_commands, &renames, batches(typed_commands).all(keeps_a_name))
 }
@@ -132,7 +133,7 @@ pub(super) fn with_names(typed_commands: &[Parsed], name: &dyn Fn(&[u8]) -> Vec<
 fn rename_fix(
     kind: FixKind,
     typed_commands: &[Parsed],
-    renames: &[Rename],
+    renames: &Renames,
     every_batch_keeps_a_name: bool,
 ) -> Option<Fix> {
     let commands: Vec<Words> =
@@ -141,7 +142,7 @@ fn rename_fix(
     let rename_risk = if every_batch_keeps_a_name { Risk::KeptKey } else { Risk::RenamedKeys };
     let mut fix = rewrite_fix(kind, &[rename_risk, Risk::OneSlot], &commands);
     let renames_value = typed_commands.iter().zip(&commands).any(|(old, new)| {
-        (0..).zip(new).any(|(position, word)| !old.keys.contains(&position) && word != old.bytes(position))
+        old.key_flags().into_iter().zip(old.words.iter().zip(new)).any(|(is_key, (old, new))| !is_key && old != new)
     });
     fix.add_risks(renames_value.then_some(Risk::RenamedValue));
     let has_script = typed_commands.iter().any(|command| command.is_script);
@@ -177,20 +178,16 @@ fn tag_keys(batch: &[Parsed]) -> Option<TaggedKeys> {
     Some(TaggedKeys { keys: tagged_by_entity?, keeps_a_name: false })
 }
 
-/// A key and its name with a hash tag.
-struct Rename<'a> {
-    old: &'a [u8],
-    new: Vec<u8>,
-}
+/// Each key's name with a hash tag, by its old name.
+type Renames<'a> = BTreeMap<&'a [u8], Vec<u8>>;
 
 /// A command's words with its keys renamed, also where a value refers to one; `None` if it is a script that the new names would probably break.
-fn rename_keys(command: &Parsed, renames: &[Rename]) -> Option<Words> {
+fn rename_keys(command: &Parsed, renames: &Renames) -> Option<Words> {
     // A single byte is too short to count as a prefix.
-    let is_key_prefix = |word: &[u8]| word.len() > 1 && renames.iter().any(|rename| rename.old.starts_with(word));
+    let is_key_prefix = |word: &[u8]| word.len() > 1 && renames.keys().any(|old| old.starts_with(word));
     let mut words = command.words.clone();
-    for (position, word) in (0..).zip(&mut words) {
+    for ((position, word), is_key) in (0..).zip(&mut words).zip(command.key_flags()) {
         let is_script_argument = command.is_script && position >= SCRIPT_HEADER_WORDS;
-        let is_key = command.keys.contains(&position);
         if !is_key && is_script_argument && is_key_prefix(word) {
             // The script probably builds keys from this prefix, and would fail after its first writes.
             return None;
@@ -198,12 +195,12 @@ fn rename_keys(command: &Parsed, renames: &[Rename]) -> Option<Words> {
         // A plain word or number can equal a key by chance.
         let is_reference = !command.is_script && word.iter().any(u8::is_ascii_punctuation);
         if (is_key || is_reference)
-            && let Some(rename) = renames.iter().find(|rename| rename.old == word.as_slice())
+            && let Some(new) = renames.get(word.as_slice())
         {
-            word.clone_from(&rename.new);
+            word.clone_from(new);
         }
     }
-    let is_old_name = |key: &Vec<u8>| renames.iter().any(|rename| rename.old == key && rename.new != *key);
+    let is_old_name = |key: &Vec<u8>| renames.get(key.as_slice()).is_some_and(|new| new != key);
     (!script::accessed_keys(&words).iter().any(is_old_name)).then_some(words)
 }
 
@@ -333,15 +330,15 @@ fn split_by_slot(command: &Parsed) -> Option<Vec<Words>> {
     if !arguments.len().is_multiple_of(words_per_key) {
         return None;
     }
-    let mut parts: Vec<(Slot, Words)> = Vec::new();
+    let (mut parts, mut part_of_slot) = (Vec::new(), BTreeMap::new());
     for key_words in arguments.chunks(words_per_key) {
-        let key_slot = slot(&key_words[0]);
-        match parts.iter_mut().find(|(slot, _)| *slot == key_slot) {
-            Some((_, words)) => words.extend_from_slice(key_words),
-            None => parts.push((key_slot, [name, key_words].concat())),
+        let part = *part_of_slot.entry(slot(&key_words[0]).get()).or_insert(parts.len());
+        if part == parts.len() {
+            parts.push(name.to_vec());
         }
+        parts[part].extend_from_slice(key_words);
     }
-    Some(parts.into_iter().map(|(_, words)| words).collect())
+    Some(parts)
 }
 
 /// How a client library sends a command whose keys are in several slots.

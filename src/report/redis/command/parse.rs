@@ -3,7 +3,7 @@
 //! A command's *words* are its name and arguments. A *blamed* word is a key that causes an error, and is highlighted.
 //! A *lookup* is a command that only asks for a key's slot. `Owners` gives the master of each slot.
 
-use alloc::{string::ToString, vec::Vec};
+use alloc::{string::ToString, vec, vec::Vec};
 
 use super::{CommandRow, MAX_WORDS, Owners, RedisKey, Word};
 use crate::{
@@ -44,6 +44,15 @@ impl Parsed {
 
     pub fn key_bytes(&self) -> impl Iterator<Item = &[u8]> {
         self.keys.iter().filter_map(|&position| self.words.get(position as usize)).map(Vec::as_slice)
+    }
+
+    /// For each word, whether it is a key.
+    pub fn key_flags(&self) -> Vec<bool> {
+        let mut flags = vec![false; self.words.len()];
+        for &position in &self.keys {
+            flags.get_mut(position as usize).into_iter().for_each(|flag| *flag = true);
+        }
+        flags
     }
 
     /// The slot by which a client routes the command.
@@ -122,10 +131,14 @@ pub(super) fn batches(mut rest: &[Parsed]) -> impl Iterator<Item = &[Parsed]> {
 /// The number of commands from a leading `WATCH` or `MULTI` to its `EXEC` or `DISCARD`, or to the end if it has none; 1 if no transaction
 /// starts here. `WATCH` only guards a transaction on its own connection.
 fn first_batch_len(commands: &[Parsed]) -> usize {
+    // Checked first, since a search from each of many commands would be quadratic.
+    if !commands.first().is_some_and(|first| first.is_named("watch") || first.is_named("multi")) {
+        return 1;
+    }
     let first = |names: &[&str]| commands.iter().position(|command| names.iter().any(|name| command.is_named(name)));
     let reaches_multi =
         first(&["multi", "unwatch", "exec", "discard"]).is_some_and(|at| commands[at].is_named("multi"));
-    if first(&["watch", "multi"]) != Some(0) || !reaches_multi {
+    if !reaches_multi {
         return 1;
     }
     first(&["exec", "discard"]).map_or(commands.len(), |end| end + 1)

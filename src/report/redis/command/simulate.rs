@@ -12,9 +12,7 @@ use crate::{
         answer::{Connection, Reason},
         client::{Client, Outcome},
         cluster::Cluster,
-        lookup,
-        server::Server,
-        slot,
+        lookup, slot,
     },
     report::kind::ClientOutcome,
     scenario::Redis,
@@ -58,7 +56,9 @@ pub(super) fn run(
         commands.extend(command);
     }
 
-    let simulation = Simulation { cluster, owners, server: redis.server };
+    // Which keys exist matters only while a slot migrates. The simulated nodes have none.
+    let connection = Connection::new(cluster, FIRST_MASTER, &[]).on(redis.server);
+    let simulation = Simulation { cluster, owners, connection };
     if report.node.is_some() {
         // The user selected one master for all commands.
         simulation.send(&commands, report.node, &mut report.rows);
@@ -81,16 +81,14 @@ pub(super) fn run(
 struct Simulation<'a> {
     cluster: &'a Cluster,
     owners: &'a Owners,
-    /// The Redis or Valkey version of every node.
-    server: Server,
+    /// Every connection is opened from this one.
+    connection: Connection<'a>,
 }
 
 impl Simulation<'_> {
     /// Sends commands over one connection to `node`, or without one to the first master, and writes the replies to their rows.
     fn send(&self, commands: &[Parsed], node: Option<u16>, rows: &mut [CommandRow]) {
-        // Which keys exist matters only while a slot migrates. The simulated node has none.
-        let existing_keys = &[];
-        let connect = || Connection::new(self.cluster, node.unwrap_or(FIRST_MASTER), existing_keys).on(self.server);
+        let connect = || self.connection.to_node(node.unwrap_or(FIRST_MASTER));
         let mut connection = connect();
         for command in commands {
             let reply = connection.send(&command.words);
