@@ -58,6 +58,11 @@ pub(super) fn with_keys(voice: &Voice, explanation: Text) -> Sentence {
     }
 }
 
+/// Whether the keys cannot show how much a join misses: there are none, or they are damaged.
+pub(super) fn rests_on_settings(voice: &Voice) -> bool {
+    voice.report.has_only_settings() || voice.report.facts.key_damage.is_some()
+}
+
 /// The verdict on topics A and B from their settings alone.
 pub(super) fn without_keys(voice: &Voice) -> Sentence {
     let Report { settings, verdict, .. } = voice.report;
@@ -85,7 +90,8 @@ pub(super) fn without_keys(voice: &Voice) -> Sentence {
         }
         VerdictKind::Undecided => Default::default(),
     };
-    Sentence::new(lead, rest)
+    let damage = voice.report.facts.key_damage.map(|_| voice.message("reserved.damaged.unmeasured"));
+    Sentence::new(lead, Text::join([rest].into_iter().chain(damage)))
 }
 
 /// That the partition counts alone break the join.

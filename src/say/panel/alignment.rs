@@ -75,7 +75,7 @@ fn about_pair(voice: &Voice) -> Sentence {
             }
         }
         AlignmentAnswer::NotJoined => pair::unjoined(voice),
-        AlignmentAnswer::Compared(MappingAnswer::Verdict(_)) if voice.report.has_only_settings() => {
+        AlignmentAnswer::Compared(MappingAnswer::Verdict(_)) if pair::rests_on_settings(voice) => {
             pair::without_keys(voice)
         }
         AlignmentAnswer::Compared(_) if voice.report.alignment.keys == 0 => nothing_to_compare(voice),

@@ -77,7 +77,7 @@ fn about_pair(voice: &Voice) -> Sentence {
         // `Placed` means that there is no join to judge, so the headline only says where the keys go.
         MappingAnswer::Placed if voice.report.is_single() => single_topic(voice),
         MappingAnswer::Placed => pair::unjoined(voice),
-        MappingAnswer::Verdict(_) if voice.report.has_only_settings() => pair::without_keys(voice),
+        MappingAnswer::Verdict(_) if pair::rests_on_settings(voice) => pair::without_keys(voice),
         MappingAnswer::Verdict(_) if !has_comparable_keys => headline::nothing_to_compare(voice),
         MappingAnswer::Verdict(verdict) if bars::shows_missed_traffic(voice, verdict) => bars::headline(voice),
         MappingAnswer::Verdict(verdict) => pair::with_keys(voice, explain(voice, verdict)),

@@ -46,7 +46,7 @@ fn partitions_and_consumers_of(voice: &Voice, key: &KeyRow) -> Text {
 
 /// The headline about the first two topics, or about the only one.
 fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
-    let Report { keys, settings, .. } = voice.report;
+    let Report { keys, settings, verdict, .. } = voice.report;
     match answer {
         ConsumersAnswer::NoKeys => headline::no_keys(voice),
         // `Unassigned` means that no key has a known consumer in both topics, for lack of keys or of fixed partitions.
@@ -60,6 +60,9 @@ fn about_topics_a_and_b(voice: &Voice, answer: ConsumersAnswer) -> Sentence {
         | ConsumersAnswer::PartitionsSplit
         | ConsumersAnswer::EqualPartitions
         | ConsumersAnswer::UnequalPartitions => without_keys::sentence(voice, answer),
+        ConsumersAnswer::KeysSplit if pair::rests_on_settings(voice) && verdict.failed().next().is_some() => {
+            pair::without_keys(voice)
+        }
         ConsumersAnswer::HotConsumer
         | ConsumersAnswer::Balanced
         | ConsumersAnswer::KeysSplit
