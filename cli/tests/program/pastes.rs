@@ -45,6 +45,29 @@ fn damaged_keys_get_no_verdict_until_they_are_accepted() {
 }
 
 #[test]
+fn a_broken_join_is_not_measured_with_damaged_keys() {
+    let input = table(|id| format!("1.{}E+18", 23_000 + id));
+    for panel in ["mapping", "alignment", "consumers members=3 assignor=range"] {
+        let out = run(&format!("- a=6 b=8 a.client=java b.client=java join=keyed panel={panel}"), Some(&input)).out;
+        assert!(out.contains("6 vs 8") && out.contains("Your keys are damaged"), "{out}");
+        assert!(!out.contains("of 300 keys") && !out.contains("of the traffic"), "{out}");
+    }
+}
+
+#[test]
+fn a_line_of_more_than_1_mib_stops_a_filter_after_the_lines_before_it() {
+    for command in ["key -p 12 --client java", "slot", "partitions 12:java 8:java"] {
+        let ended = |len: usize, end: &str| run(command, Some(format!("alice\n{}{end}", "x".repeat(len)).as_bytes()));
+        assert_eq!(ended(1 << 20, "\r\nbob\n").out.lines().count(), 3);
+        for end in ["", "\nbob\n"] {
+            let Ended { out, said, status } = ended((1 << 20) + 1, end);
+            assert_eq!((status, out.lines().count()), (2, 1));
+            assert!(said.contains("Line 2 is longer than 1 MiB"), "{said}");
+        }
+    }
+}
+
+#[test]
 fn dropping_the_decimals_gives_the_whole_numbers() {
     let whole = report(&format!("{LOAD} --damaged whole"), &table(|id| format!("{}.0", 1000 + id)));
     assert_eq!(whole, report(LOAD, &table(|id| (1000 + id).to_string())));
