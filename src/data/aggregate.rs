@@ -6,6 +6,7 @@ mod count;
 mod key;
 mod observed;
 mod select;
+mod total;
 mod warnings;
 
 use alloc::{vec, vec::Vec};
@@ -18,6 +19,7 @@ use super::{
 };
 use count::Count;
 use select::Selector;
+use total::Tail;
 pub use warnings::warnings;
 
 /// The most bytes that are parsed before their keys are counted, so that those stay in the processor's cache.
@@ -46,6 +48,7 @@ pub struct Gatherer {
     parser: BlockParser,
     /// One for each of the parser's selectors. The first is the chosen columns'.
     counts: Vec<Count>,
+    tail: Tail,
     form: Form,
     decodes_longs: bool,
     /// The input's size in bytes, or 0 if it is unknown.
@@ -133,7 +136,7 @@ impl Gatherer {
         let reader = Reader::new(Dialect { form, ..shape.dialect.clone() }, shape.columns.len(), shape.header, names);
         let is_splittable = reader.has_independent_rows() && !shape.encoding.is_utf16();
         let (decoder, parser) = (Decoder::new(shape.encoding), BlockParser { reader, selectors, is_splittable });
-        Self { decoder, parser, counts, form, decodes_longs: false, size: 0, fed: 0 }
+        Self { decoder, parser, counts, tail: Tail::default(), form, decodes_longs: false, size: 0, fed: 0 }
     }
 
     /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
@@ -168,6 +171,7 @@ impl Gatherer {
     pub fn feed(&mut self, chunk: &[u8]) {
         for block in chunk.chunks(MAX_BLOCK) {
             let text = self.decoder.feed(block);
+            self.tail.feed(&text);
             self.read(|reader, selectors| reader.feed(&text, selectors));
             self.advance(block.len());
         }
@@ -187,6 +191,7 @@ impl Gatherer {
         }
         let offset = self.parser.reader.append(&parser.reader);
         count(&mut self.counts, parser, offset);
+        self.tail.feed(block);
         self.advance(block.len());
     }
 
@@ -227,6 +232,7 @@ impl Gatherer {
     #[doc(hidden)]
     pub fn finish_all(mut self) -> Gathered {
         let (rest, is_cut) = self.decoder.finish();
+        self.tail.feed(&rest);
         self.read(|reader, selectors| reader.feed(&rest, selectors));
         let line = self.parser.reader.line();
         self.read(|reader, selectors| reader.finish(selectors));
@@ -235,7 +241,7 @@ impl Gatherer {
             if is_cut && !matches!(self.form, Form::Empty | Form::Binary) {
                 count.note(line, Code::CutCharacter);
             }
-            count.finish(empty_lines, decodes_longs && index == 0)
+            count.finish(&self.tail, empty_lines, decodes_longs && index == 0)
         });
         let (table, seen) = tables.next().unwrap_or_default();
         Gathered { table, seen, compared: tables.map(|(table, _)| table).collect() }

@@ -6,6 +6,7 @@ use core::ops::Range;
 use super::{
     observed::Partitions,
     select::{ExceptionKind, Remarks, Rows, binary_key},
+    total::{Tail, TotalRow},
     warnings,
 };
 use crate::{
@@ -14,10 +15,7 @@ use crate::{
         table::{TABLE_LIMIT, Table},
     },
     key::{Format, has_lone_surrogate},
-    scenario::{
-        Weight,
-        candidates::{ColumnNotes, Damage},
-    },
+    scenario::candidates::{ColumnNotes, Damage},
 };
 
 /// From this many distinct rows on, the start of the input predicts the size of the table.
@@ -37,9 +35,8 @@ pub(super) struct Count {
     key: KeyColumn,
     /// The key among the chosen columns, if the format can carry any byte in it.
     binary_key: Option<usize>,
-    has_weights: bool,
+    total_row: TotalRow,
     has_partitions: bool,
-    has_nulls: bool,
     may_be_scan: bool,
     is_reserved: bool,
 }
@@ -63,9 +60,8 @@ impl Count {
                 repair: shape.coding.repair,
             },
             binary_key: binary_key(shape, &choice.columns),
-            has_weights: choice.weight.is_some(),
+            total_row: TotalRow::new(shape, choice),
             has_partitions,
-            has_nulls: shape.has_nulls,
             may_be_scan: shape.may_be_scan && choice.weight.is_none(),
             is_reserved: false,
         };
@@ -158,25 +154,11 @@ impl Count {
         }
     }
 
-    /// Skips a last row that is labelled as a total, if its numbers bear that out.
-    fn skip_total(&mut self) {
-        let Some((label, weight)) = self.table.total_row().filter(|_| self.has_nulls) else { return };
-        let is_total = if self.has_weights {
-            weight.thousandths() > 0 && weight.plus(weight) == self.table.total()
-        } else {
-            weight == Weight::ONE && self.has_partitions && self.observed.is_total(label)
-        };
-        if is_total {
-            self.observed.skip_total(label);
-            self.table.skip_last();
-        }
-    }
-
     /// The table, and that of the observed partitions.
-    pub(super) fn finish(mut self, empty_lines: u32, decodes_longs: bool) -> (Table, Option<Table>) {
+    pub(super) fn finish(mut self, tail: &Tail, empty_lines: u32, decodes_longs: bool) -> (Table, Option<Table>) {
         self.table.counter().finish();
         self.observed.flush();
-        self.skip_total();
+        self.total_row.skip(&mut self.table, self.has_partitions.then_some(&mut self.observed), tail);
         self.table.unread_partition = self.observed.first_unread();
         if self.may_be_scan {
             self.table.skip_repeats_of_scan();
