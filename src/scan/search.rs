@@ -87,7 +87,7 @@ impl<'a> Needle<'a> {
 fn any_of(text: &[u8], at: usize, bytes: &[u8]) -> u64 {
     let mut found = 0;
     for byte in bytes {
-        found |= marks(text, at, *byte, *byte);
+        found |= marks(text, at, [[*byte; 2]]);
     }
     found
 }

@@ -84,12 +84,8 @@ try {
 }
 
 const summary = [
-  ...Object.entries({
-    few: '[Chart a 100 MB file](#files) of 15-byte keys',
-    compound: 'Chart 100 MB of compound keys',
-    uuid: 'Chart 100 MB of UUIDs',
-    csv: 'Chart a 100 MB CSV',
-  }).map(([name, task]) => [task, files[name].ours.taken, 'duckdb-wasm', files[name].theirs.taken]),
+  ['[Chart three columns](#files) of a 100 MB CSV', files.events.ours.taken, 'duckdb-wasm', files.events.theirs.taken],
+  ['Count them in the CLI', cli.rows[1].ours, 'DuckDB', cli.rows[1].theirs],
   ['[Inspect a topic](#inspect)', inspect.one.milliseconds, 'kcat', inspect.kcat.milliseconds],
   ['[Load the page](#page-load) on a phone', paints.phone.live, 'a bare page', paints.bare.live],
   ...[64, 1000].map((count) => [`[Redraw](#charts) ${number(count)} partitions`, bars[count].ours.flushed, named('chart.js'), bars[count].theirs.flushed]),
@@ -99,11 +95,11 @@ const summary = [
 
 /** Our milliseconds, the peer's and the speedup. */
 const compared = (ours, theirs) => (theirs ? [number(ours), number(theirs), times(theirs / ours)] : [number(ours), '', '']);
-const fileRows = Object.entries(DUMPS).map(([name, { label }]) => {
-  const { ours, theirs } = files[name];
-  const memory = [ours, theirs].flatMap((one) => (one ? mebibytes(one.bytes) : [])).join(' vs ');
-  return [label, ...compared(ours.taken, theirs?.taken), memory, ...compared(cli[name].ours, cli[name].theirs)];
+const pageRows = Object.entries(DUMPS).map(([name, { label }]) => {
+  const { columns, ours, theirs } = files[name];
+  return [label, columns, ...compared(ours.taken, theirs?.taken), [ours, theirs].flatMap((one) => (one ? mebibytes(one.bytes) : [])).join(' vs ')];
 });
+const cliRows = cli.rows.map(({ label, columns, ours, theirs, bytes }) => [label, columns, ...compared(ours, theirs), bytes.map(mebibytes).join(' vs ')]);
 
 const loads = Object.entries({
   site: 'the site',
@@ -159,12 +155,13 @@ Compare ratios, since times depend on the machine; on a busy one, ratios vary by
 
 ## Files
 
-${table(['100 MB of', 'page, ms', 'duckdb-wasm, ms', 'speedup', 'MiB', 'CLI, ms', 'DuckDB, ms', 'speedup'], fileRows)}
+${table(['100 MB of', 'columns', 'page, ms', 'duckdb-wasm, ms', 'speedup', 'MiB'], pageRows)}
 
-A fresh page is timed from the drop to the rendered chart of the key column, including the start of its worker. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
-MiB is the renderer's peak resident memory.
+A fresh page is timed from the drop to the rendered charts of its candidate keys, including the start of its worker. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
 
-The CLI is timed from start to exit, and counts and partitions the keys for two topics on one core. DuckDB ${cli.version} groups them on all cores and prints the top 20.
+${table(['100 MB of', 'columns', 'CLI, ms', 'DuckDB, ms', 'speedup', 'MiB'], cliRows)}
+
+The CLI is timed from start to exit, with \`join\` for one column and \`load\` for three. DuckDB ${cli.version} groups the same columns in one scan and prints the top 20. Both use all cores. MiB is the peak resident memory.
 
 ## CSV export
 

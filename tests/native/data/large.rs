@@ -83,7 +83,7 @@ fn a_compared_column_is_read_as_if_alone() {
         change("null", r#"{"a":1,"b":"y"}"#).repeat(9) + &change(r#"{"a":2,"b":""}"#, "null"),
         "a=x b=y\n".repeat(9) + "a=z\nb=w\n",
     ] {
-        let shape = look(input.as_bytes());
+        let shape = look(input.split_inclusive('\n').take(9).collect::<String>().as_bytes());
         let place = |name| shape.columns.iter().position(|one| one.name.trim_start_matches("after.") == name).unwrap();
         let [a, b] = ["a", "b"].map(|name| Choice { columns: vec![place(name) as u32], weight: None });
         let mut gatherer = Gatherer::comparing(&shape, &a, None, &b.columns);
