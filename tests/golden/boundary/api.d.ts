@@ -54,6 +54,7 @@ export class Reader {
     free(): void;
     [Symbol.dispose](): void;
     begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
+    compare(key: number, added: Uint32Array | number[]): void;
     feed(chunk: Uint8Array | number[]): void;
     finish(): string;
     fresh(): Reader;
