@@ -107,7 +107,8 @@ impl Sniffer {
     fn new(input: &[u8], options: &Options) -> Self {
         let head = Head::of(input);
         let command = if options.form == Some(Form::Raw) { &[] } else { continued_command(&head.text) };
-        let command_lines = command.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty()).count();
+        let command_lines =
+            command.split(|byte| matches!(byte, b'\n' | b'\r')).filter(|line| !line.trim_ascii().is_empty()).count();
         let command_len = command.len();
         let head = if command_len > 0 { head.without(command_len, &|_| false) } else { head };
         let dialect = head.dialect_for(options);

@@ -46,7 +46,9 @@ impl TotalRow {
             return;
         }
         if let Some((row, label)) = self.labelled_key(table, observed.as_deref()) {
-            observed.into_iter().for_each(|observed| observed.skip_total(label));
+            if let Some(observed) = observed {
+                observed.skip_total(label);
+            }
             table.skip(row, table.weights()[row]);
         } else if observed.is_none()
             && let Some(footer) = self.footer()
@@ -75,7 +77,7 @@ impl TotalRow {
         labelled.find(|(_, label)| witness.is_none_or(|observed| observed.is_total(label)))
     }
 
-    /// The last line as a table of one row, if it has the label of a total, then only numbers, and an empty cell.
+    /// The last line as a table of one row, if it has the label of a total, an empty cell, and otherwise only numbers.
     fn footer(&self) -> Option<Table> {
         let Form::Delimited(separator) = self.shape.form else { return None };
         let mut lines = self.tail.rsplit(|byte| matches!(byte, b'\n' | b'\r'));
@@ -85,10 +87,8 @@ impl TotalRow {
             [b'"', inner @ .., b'"'] => inner,
             cell => cell,
         });
-        let mut filled = cells.clone().filter(|cell| !cell.is_empty());
-        let is_footer = names_total(filled.next()?)
-            && filled.all(|cell| cell.iter().any(u8::is_ascii_digit))
-            && cells.clone().any(<[u8]>::is_empty);
+        let mut labels = cells.clone().filter(|cell| !cell.is_empty() && !cell.iter().any(u8::is_ascii_digit));
+        let is_footer = names_total(labels.next()?) && labels.next().is_none() && cells.clone().any(<[u8]>::is_empty);
         is_footer.then(|| {
             let mut gatherer = Gatherer::new(&self.shape, &self.choice);
             gatherer.feed(line);

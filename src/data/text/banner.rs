@@ -207,7 +207,8 @@ fn is_assignment(word: &[u8]) -> bool {
 /// The further lines of a command have no mark of their own, so they cannot be skipped one by one.
 pub(crate) fn continued_command(text: &[u8]) -> &[u8] {
     let (mut read, mut end, mut is_continued) = (0, 0, false);
-    for line in text.split_inclusive(|byte| *byte == b'\n') {
+    let line_end = memchr(b'\n', text).map_or(b'\r', |_| b'\n');
+    for line in text.split_inclusive(|byte| *byte == line_end) {
         read += line.len();
         let line = line.trim_ascii();
         if is_continued {

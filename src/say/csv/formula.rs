@@ -21,7 +21,7 @@ enum Sign {
 }
 
 impl Sign {
-    /// The sign that a text starts with. NUL bytes are skipped, as LibreOffice does.
+    /// The sign that a text starts with. NUL bytes are skipped, since a spreadsheet may drop them.
     fn leading(text: &[u8]) -> Option<Self> {
         const ALL: [(Sign, &[&str]); 3] = [
             (Sign::Equals, &["=", "＝"]),

@@ -30,3 +30,8 @@ fn a_command_is_skipped_with_its_variables_and_further_lines() {
 fn a_key_that_ends_in_a_backslash_does_not_continue() {
     assert_eq!(rows(&read(b"$ cat keys\ndir-1\\\ndir-2\\\n").0), ["dir-1\\=1", "dir-2\\=1"]);
 }
+
+#[test]
+fn a_command_continues_after_a_lone_carriage_return() {
+    assert_eq!(rows(&read(b"$ kcat -C \\\r  -t clicks\rpage-1\rpage-2\r").0), ["page-1=1", "page-2=1"]);
+}

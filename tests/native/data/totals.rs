@@ -44,7 +44,12 @@ fn a_last_row_with_its_label_in_another_column_is_skipped_for_every_key() {
 }
 
 #[test]
-fn such_a_row_leaves_the_real_null_keys() {
+fn the_label_can_follow_the_sum() {
+    assert_eq!(read(b"amount,user_id,day\n20,7,mon\n21,8,tue\n41,,Total\n", "user_id"), ("7=1 8=1".into(), 1));
+}
+
+#[test]
+fn a_total_row_without_a_key_leaves_the_real_null_keys() {
     let file = |total| format!("region,tenant,count\neu,,5\neu,acme,20\nus,globex,30\nTotal,,{total}");
     assert_eq!(read(file(55).as_bytes(), "tenant"), ("∅=5 acme=20 globex=30".into(), 1));
     assert_eq!(read(file(54).as_bytes(), "tenant"), ("∅=59 acme=20 globex=30".into(), 0));
