@@ -209,7 +209,9 @@ mod tests {
 
     fn add_all(counter: &mut Counter<Weight>, keys: &[&[u8]]) {
         let mut entries = Entries::default();
-        keys.iter().for_each(|key| entries.push(key, Weight::ONE));
+        for key in keys {
+            entries.push(key, Weight::ONE);
+        }
         counter.add_all(&entries, 0..keys.len());
     }
 

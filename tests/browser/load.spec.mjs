@@ -318,7 +318,7 @@ test("a table opens on its candidate keys, and the arrow keys select one", async
   await expect(cards.first().getByRole("radio")).toBeChecked();
 });
 
-test("of a large table the key comes first, and the other candidates follow", { tag: "@full" }, async ({ page }) => {
+test("a large table's candidates come with its first chart", { tag: "@full" }, async ({ page }) => {
   await open(page, "v1:origin=own&topics=1&rows=&a=12&a.client=java", false);
   await page.evaluate(() => {
     window.counts = new Set();
@@ -326,7 +326,7 @@ test("of a large table the key comes first, and the other candidates follow", { 
   });
   await give(page, "orders.csv", orders(150_000));
   await expect(page.locator(".candidate")).toHaveCount(3);
-  expect(await page.evaluate(() => [...window.counts].at(0))).toBe(0);
+  expect(await page.evaluate(() => [...window.counts].at(0))).toBe(3);
   await page.getByRole("radio", { name: /^region/ }).check();
   await expect(sentence(page)).toContainText("Keying by region puts 66.7%");
 });

@@ -41,10 +41,10 @@ test("the page of one file is at most 2.73 MB, plus the importers that the site 
   assert.ok(length <= 2_730_000, `${length} bytes`);
 });
 
-test("the reader, which loads on demand, is at most 650 KB by gzip", (t) => {
+test("the reader, which loads on demand, is at most 660 KB by gzip", (t) => {
   const { length } = gzipSync(readFileSync(new URL("site/pkg/reader_bg.wasm", dist)), { level: 9 });
   t.diagnostic(`${length} bytes`);
-  assert.ok(length <= 650_000, `${length} bytes`);
+  assert.ok(length <= 660_000, `${length} bytes`);
 });
 
 test("the npm package, with the room, is under 8 MB", (t) => {

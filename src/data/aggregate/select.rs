@@ -278,10 +278,14 @@ impl Sink for Vec<Selector> {
     }
 
     fn pass(&mut self, line: u32) {
-        self.iter_mut().for_each(|selector| selector.except(line, ExceptionKind::Skipped));
+        for selector in self {
+            selector.except(line, ExceptionKind::Skipped);
+        }
     }
 
     fn note(&mut self, line: u32, code: Code) {
-        self.iter_mut().for_each(|selector| selector.except(line, ExceptionKind::Note(code)));
+        for selector in self {
+            selector.except(line, ExceptionKind::Note(code));
+        }
     }
 }

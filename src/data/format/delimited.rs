@@ -67,7 +67,7 @@ impl Delimited {
     pub(crate) fn record(self, text: &[u8], last: bool, cells: &mut Cells) -> Option<Record> {
         let (text, last) =
             text.get(..ROW_LIMIT + 2).map_or((text, last), |start| (start, last && start.len() == text.len()));
-        let mut special = Special::new(text, [[self.separator; 2], [b'"'; 2], [b'\n', b'\r']]);
+        let mut special = Special::new(text, [[self.separator; 2], [b'"'; 2], *b"\n\r"]);
         let mut record = Record { len: 0, is_multiline: false, closed: true };
         let mut start = 0;
         cells.clear();

@@ -51,10 +51,10 @@ fn object() -> impl Strategy<Value = String> {
 }
 
 /// What `serde_json` makes of a line: the key, which may be null or missing, or else that it is rejected.
-fn naive_key(line: &str) -> Option<Option<String>> {
-    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(line.strip_suffix(',').unwrap_or(line)).ok()?;
+fn naive_key(line: &str) -> serde_json::Result<Option<String>> {
+    let fields: BTreeMap<String, &RawValue> = serde_json::from_str(line.strip_suffix(',').unwrap_or(line))?;
     let value = fields.get("user_id").map(|value| value.get()).filter(|value| *value != "null");
-    Some(value.map(|value| serde_json::from_str(value).unwrap_or_else(|_| value.into())))
+    Ok(value.map(|value| serde_json::from_str(value).unwrap_or_else(|_| value.into())))
 }
 
 proptest! {
@@ -69,7 +69,7 @@ proptest! {
         let text = |cell: Option<&[u8]>| cell.map(|cell| String::from_utf8_lossy(cell).into_owned());
         let found: BTreeMap<_, u64> = table.iter().map(|(cells, weight)| (text(cells[0]), weight.thousandths())).collect();
         prop_assert_eq!(found, expected);
-        prop_assert_eq!(table.rows_unread as usize, keys.iter().filter(|key| key.is_none()).count());
+        prop_assert_eq!(table.rows_unread as usize, keys.iter().filter(|key| key.is_err()).count());
     }
 }
 
@@ -79,13 +79,13 @@ fn a_compared_column_is_read_as_if_alone() {
         format!("{{\"before\":{before},\"after\":{after},\"source\":{{\"connector\":\"postgresql\"}},\"op\":\"d\"}}\n")
     };
     for input in [
-        "{\"a\":\"x\",\"b\":\"y\"}\n".repeat(9) + "{\"a\":\"z\",\"b\":\"\\ud800\"}\n",
-        change("null", r#"{"a":1,"b":"y"}"#).repeat(9) + &change(r#"{"a":2,"b":""}"#, "null"),
-        "a=x b=y\n".repeat(9) + "a=z\nb=w\n",
+        "{\"key\":\"x\",\"b\":\"y\"}\n".repeat(9) + "{\"key\":\"z\",\"b\":\"\\ud800\"}\n",
+        change("null", r#"{"key":1,"b":"y"}"#).repeat(9) + &change(r#"{"key":2,"b":""}"#, "null"),
+        "key=x b=y\n".repeat(9) + "key=z\nb=w\n",
     ] {
         let shape = look(input.split_inclusive('\n').take(9).collect::<String>().as_bytes());
         let place = |name| shape.columns.iter().position(|one| one.name.trim_start_matches("after.") == name).unwrap();
-        let [a, b] = ["a", "b"].map(|name| Choice { columns: vec![place(name) as u32], weight: None });
+        let [a, b] = ["key", "b"].map(|name| Choice { columns: vec![place(name) as u32], weight: None });
         let mut gatherer = Gatherer::comparing(&shape, &a, None, &b.columns);
         gatherer.feed(input.as_bytes());
         let all = gatherer.finish_all();

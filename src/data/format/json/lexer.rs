@@ -42,7 +42,6 @@ impl<'a> Lexer<'a> {
     pub fn peek(&mut self) -> Option<u8> {
         loop {
             match *self.text.get(self.at)? {
-                byte @ b'!'.. => return Some(byte),
                 b' ' | b'\t' | b'\n' | b'\r' => self.at += 1,
                 byte => return Some(byte),
             }
@@ -154,11 +153,11 @@ fn scalar_len(text: &[u8]) -> Option<usize> {
 /// Adds a string to a text, without its quotes and escapes. Half a surrogate pair is no character: it is an error if the string is
 /// `wanted`, and else left out.
 pub(super) fn unescape(string: &[u8], text: &mut Vec<u8>, wanted: bool) -> Option<()> {
-    let plain = |part: &mut &[u8], text: &mut &mut Vec<u8>| {
+    let plain = |part: &mut &[u8], text: &mut Vec<u8>| {
         text.extend_from_slice(part);
         Ok(())
     };
-    let escape = |lexer: &mut SliceLexer, text: &mut &mut Vec<u8>| {
+    let escape = |lexer: &mut SliceLexer, text: &mut Vec<u8>| {
         let next = lexer.take_next().ok_or(str::Error::Eof)?;
         match lexer.escape(next).map_err(str::Error::Escape) {
             Ok(char) => push_char(text, u32::from(char)),
@@ -167,5 +166,8 @@ pub(super) fn unescape(string: &[u8], text: &mut Vec<u8>, wanted: bool) -> Optio
         }
         Ok(())
     };
-    SliceLexer::new(string).discarded().str_fold(text, plain, escape).ok().map(drop)
+    // The text may have the row's other fields, which must outlast an error.
+    let decoded = SliceLexer::new(string).discarded().str_fold(Vec::with_capacity(string.len()), plain, escape).ok()?;
+    text.extend(decoded);
+    Some(())
 }
