@@ -80,7 +80,7 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
         min_tick_step: Some(0.001),
         label: &|share| if share > max_tick { String::new() } else { number::percent_tenths(share, labels) },
     };
-    let pitch = (pen.look.width - MARGINS) / rows.len() as f64;
+    let pitch = (pen.look.width - MARGINS) / (to - from);
     let plot = Plot::draw(pen, x, y, if pitch < MIN_BAR_PITCH { line_and_band(plan, &theme) } else { Vec::new() })?;
     // In a preview, the scenario's count may be the proposed one.
     let current = if report.facts.counterpart.is_some() { labels.shown() } else { labels.now() };
@@ -104,8 +104,13 @@ pub(super) fn compose(pen: &mut Pen, report: &Report, states: &States) -> Option
     pen.text_left((0.0, LINE_HEIGHT / 2.0 + 1.0), Font::STRONG, theme.ink, &title(&topic));
     let mut space = Space::new(Rect::new(area.x, area.y, pen.look.width - area.x, pen.look.height - area.y));
     bars.shade_excluded(pen, &mut space);
-    for row in rows {
+    for (index, row) in rows.iter().enumerate() {
         bars.draw_bar(pen, row, states);
+        // A wide plan skips counts, and their room belongs to the nearest row.
+        let gap = |other: usize| f64::from(rows.get(other).map_or(1, |other| other.count.abs_diff(row.count)));
+        let [left, right] = [index.wrapping_sub(1), index + 1].map(|other| pitch * gap(other) / 2.0);
+        let band = Rect::new(bars.x(row.count) - left, 0.0, left + right, pen.look.height);
+        pen.hits.add_rect(pick(row), band, Layer::Back, FIRST_KEYBOARD_ROW);
     }
     let target = (capacity.map(|share| share * TARGET), theme.ink3, MISMATCH_DASH);
     for (share, color, dash) in [(Some(plan.floor), theme.ink, MEAN_DASH), target, (capacity, theme.off, MISMATCH_DASH)]
@@ -215,8 +220,6 @@ impl Bars<'_> {
         {
             pen.ring((x, ring_y), RING_RADIUS, STROKE, color, theme.surface);
         }
-        let band = Rect::new(x - self.pitch / 2.0, 0.0, self.pitch, pen.look.height);
-        pen.hits.add_rect(pick(row), band, Layer::Back, FIRST_KEYBOARD_ROW);
     }
 
     /// Labels the marked counts, and then the others as far as there is room.

@@ -78,7 +78,9 @@ pub struct PlanReport {
     /// Partition counts are compared on the given keys if so, and otherwise on [random key sets](PlanRow::other_keys) with the same
     /// traffic.
     pub stable_keys: bool,
-    /// The load at every candidate partition count, consecutive and ascending. It includes the current count.
+    /// The load at every candidate partition count, ascending. It includes the current count.
+    ///
+    /// The counts are consecutive, unless they span more than 1,000.
     pub by_count: Vec<PlanRow>,
     /// The lower bound on the busiest consumer's share at any partition count: `heaviest_share` or 1 ÷ consumers, whichever is larger.
     #[doc(alias = "lower bound")]
@@ -230,6 +232,7 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Resumable<Option<P
     let recommended = Outcome::new(scenario, sweep, choice.count, choice.consumers, budget)?;
     let outcome_at = |count: u32| Outcome::new(scenario, sweep, count, group_size, budget);
 
+    let selected_count = scenario.change.count.map(PartitionCount::get);
     let if_stable = better_outcome_if_stable(scenario, sweep, &choice, recommended.share, budget)?;
     Ok(Some(PlanReport {
         of: planned_topic_id(scenario),
@@ -238,7 +241,7 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Resumable<Option<P
         capacity_share: goal.capacity_share,
         min_consumers: goal.min_consumers,
         stable_keys: goal.stable_keys,
-        by_count: sweep.rows.clone(),
+        by_count: rows_with(scenario, sweep, [Some(choice.count), selected_count], budget)?,
         floor: sweep.heaviest_share().max(1.0 / f64::from(group_size)),
         heaviest_key: sweep.heaviest().key.map(label),
         heaviest_share: sweep.heaviest_share(),
@@ -248,12 +251,26 @@ pub(super) fn report(scenario: &Scenario, budget: &Budget) -> Resumable<Option<P
         reason: choice.reason,
         recommended,
         current: parameters.current_count.map(outcome_at).transpose()?,
-        selected: scenario.change.count.map(PartitionCount::get).map(outcome_at).transpose()?,
+        selected: selected_count.map(outcome_at).transpose()?,
         if_stable,
         followers: joined_topics(scenario).map(|(id, topic)| Follower::new(id, topic)).collect(),
         options: search.found.clone(),
         lag: None,
     }))
+}
+
+/// The sweep's rows, with those of these counts if it has skipped them.
+fn rows_with(scenario: &Scenario, sweep: &Sweep, counts: [Option<u32>; 2], budget: &Budget) -> Resumable<Vec<PlanRow>> {
+    let mut rows = sweep.rows.clone();
+    for count in counts.into_iter().flatten() {
+        match rows.binary_search_by_key(&count, |row| row.count) {
+            Err(index) if (1..rows.len()).contains(&index) => {
+                rows.insert(index, sweep.row(&*source::load(scenario, &planned_topic(scenario).keyed, count, budget)?));
+            }
+            _ => {}
+        }
+    }
+    Ok(rows)
 }
 
 /// The outcome that would be recommended for stable keys; `None` unless it is clearly better than `choice`.

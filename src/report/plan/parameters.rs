@@ -3,11 +3,17 @@
 //! The *sweep* computes the load at each of those counts. A *salt* splits a key into several keys, its *buckets*, and a key is *hot* if it
 //! has more than the mean load of a partition.
 
+use alloc::vec::Vec;
+
 use super::group::Group;
 use crate::scenario::{Join, Keyed, MAX_PARTITIONS, Scenario, Setting, Topic, TopicId};
 
 /// The sweep reaches at least this many partitions per consumer.
 const SWEPT_PARTITIONS_PER_CONSUMER: u32 = 6;
+/// A wider sweep skips counts, since each takes a pass over the keys, and a chart has no pixel for each.
+const MAX_CONSECUTIVE_COUNTS: u32 = 1_000;
+/// The most counts in each of the three series of such a sweep.
+const SAMPLED_COUNTS: u32 = 100;
 
 /// The inputs of the sweep over partition counts, besides the keys.
 #[derive(Clone, Copy, PartialEq)]
@@ -52,6 +58,26 @@ impl Parameters {
             min_allowed_count,
             has_record_counts: scenario.described().is_none(),
         }
+    }
+
+    /// The counts of the sweep, ascending.
+    ///
+    /// A wide sweep has the current count and the smallest allowed ones, counts at equal steps for the chart, and allowed multiples of the
+    /// group size at equal steps.
+    pub fn swept_counts(self) -> Vec<u32> {
+        let Self { first_swept_count: first, last_swept_count: last, min_allowed_count: least, .. } = self;
+        let is_narrow = last - first < MAX_CONSECUTIVE_COUNTS;
+        // The chart labels the multiples of a power of two.
+        let step = (last - first).div_ceil(SAMPLED_COUNTS).next_power_of_two();
+        let balanced_step = ((last - least).div_ceil(SAMPLED_COUNTS).max(1)).next_multiple_of(self.group.size);
+        let first_balanced = self.smallest_count_divisible_by(self.group.size);
+        let is_sampled = |count: u32| {
+            [Some(first), Some(last), self.current_count].contains(&Some(count))
+                || (least..least + SAMPLED_COUNTS).contains(&count)
+                || count.is_multiple_of(step)
+                || count.checked_sub(first_balanced).is_some_and(|more| more.is_multiple_of(balanced_step))
+        };
+        (first..=last).filter(|count| is_narrow || is_sampled(*count)).collect()
     }
 
     /// The smallest allowed count that gives every consumer the same number of partitions, capped at the maximum.

@@ -174,9 +174,9 @@ fn with_more_consumers(parameters: Parameters, goal: Goal, reason: PlanReason) -
 
 /// Picks the best candidate for a new topic. An existing topic stays at the smallest possible count unless an increase is worth it.
 fn select_row(rows: &[PlanRow], parameters: Parameters, scorer: Scorer) -> Selection {
-    let Parameters { group, current_count, first_swept_count, min_allowed_count, .. } = parameters;
+    let Parameters { group, current_count, min_allowed_count, .. } = parameters;
     // The sweep covers the current and the smallest allowed count, so both have a row.
-    let row_at = |count: u32| rows.get((count - first_swept_count) as usize).copied().unwrap_or_default();
+    let row_at = |count: u32| rows.iter().find(|row| row.count == count).copied().unwrap_or_default();
     let current = current_count.map(row_at);
     let is_candidate = |row: &&PlanRow| {
         // Stable keys may happen to balance well at any count. If the keys change, that luck would not last, so an increase must give

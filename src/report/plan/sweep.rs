@@ -5,7 +5,7 @@
 //! A key is *hot* if it has more than the mean load of a partition. A *salt* splits each hot key into `hot_key_buckets` lighter keys.
 //! A key is *modular* if its partition is `hash % count`. Such keys are summed in a histogram, and the others are placed one by one.
 
-use alloc::{rc::Rc, vec, vec::Vec};
+use alloc::{rc::Rc, vec::Vec};
 use serde::Serialize;
 
 use super::{
@@ -123,15 +123,15 @@ pub(super) struct Sweep {
     /// Counts that the histogram still has to be folded to.
     batch: Vec<u32>,
     histogram: Vec<u64>,
-    /// One row per count, from `parameters.first_swept_count` up. They are filled out of order.
+    /// One row per count, ascending. They are filled out of order.
     pub rows: Vec<PlanRow>,
 }
 
 impl Sweep {
     pub fn new(traffic: Rc<Traffic>, parameters: Parameters) -> Self {
-        let Parameters { group, hot_key_buckets, first_swept_count, last_swept_count, .. } = parameters;
-        let remaining_counts: Vec<_> = (first_swept_count..=last_swept_count).collect();
-        let rows = vec![PlanRow::default(); remaining_counts.len()];
+        let Parameters { group, hot_key_buckets, last_swept_count, .. } = parameters;
+        let remaining_counts = parameters.swept_counts();
+        let rows = remaining_counts.iter().map(|&count| PlanRow { count, ..PlanRow::default() }).collect();
         // All counts share one set of trials, so that they are comparable. It is built at a count that is likely to be recommended.
         let balanced_load = traffic.load(parameters.smallest_count_divisible_by(group.size), hot_key_buckets);
         let trials = trials(&traffic, &balanced_load, group);
@@ -190,9 +190,13 @@ impl Sweep {
         !goal.stable_keys && self.every_key_occurs_once() && self.traffic.fixed_key_count() < large_sample
     }
 
+    pub fn row(&self, load: &Load) -> PlanRow {
+        PlanRow::with_trials(load, self.parameters.group, self.trials.as_ref())
+    }
+
     /// Fills the remaining rows. `?` pauses when the budget runs out, so each step pays before it changes any state.
     pub fn resume(&mut self, budget: &Budget) -> Resumable<()> {
-        let Parameters { first_swept_count, group, hot_key_buckets, .. } = self.parameters;
+        let Parameters { group, hot_key_buckets, .. } = self.parameters;
         while !self.batch.is_empty() || !self.remaining_counts.is_empty() {
             if self.batch.is_empty() {
                 budget.spend(self.traffic.one_pass_cost())?;
@@ -206,8 +210,8 @@ impl Sweep {
                     (count + ROW_COST_PER_CONSUMER * group.size) as usize + self.traffic.non_modular_key_count();
                 budget.spend(row_cost)?;
                 let load = self.traffic.load_from_histogram(residues::fold(&self.histogram, count), hot_key_buckets);
-                self.rows[(count - first_swept_count) as usize] =
-                    PlanRow::with_trials(&load, group, self.trials.as_ref());
+                let index = self.rows.partition_point(|row| row.count < count);
+                self.rows[index] = self.row(&load);
                 self.batch.pop();
             }
         }

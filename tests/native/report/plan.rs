@@ -77,6 +77,18 @@ fn shared_passes_and_small_steps_give_the_same_sweep() {
 }
 
 #[test]
+fn a_wide_sweep_skips_counts_but_none_that_the_plan_names() {
+    let fields = "rows=a,5;b,3;c,2;d;e&topics=1&panel=plan&a=3001&members=7&change=4444";
+    let wide = plan(fields);
+    let counts: Vec<_> = wide.by_count.iter().map(|row| row.count).collect();
+    assert!(counts.len() <= 310 && counts.is_sorted_by(|one, next| one < next), "{counts:?}");
+    for count in (3001..=3100).chain([7, 4444, 6002, wide.recommended.count]) {
+        assert!(counts.contains(&count), "{count}");
+    }
+    assert_sweep_equals_reports(fields);
+}
+
+#[test]
 fn a_lucky_count_is_recommended_for_stable_keys_only() {
     let stable = plan(&tenants("plan.keys=stable"));
     for (count, share) in [(8, 0.392), (16, 0.440), (23, 0.179), (24, 0.269)] {
