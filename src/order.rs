@@ -54,12 +54,23 @@ fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
 
 /// The indexes of `numbers`, from the largest number to the smallest. Equal numbers keep their input order.
 pub(crate) fn descending(numbers: impl IntoIterator<Item = u64>) -> Vec<u32> {
-    sorted(numbers.into_iter().zip(0..).map(|(number, place)| (u64::MAX - number, place)).collect())
+    ascending(numbers.into_iter().map(|number| !number))
 }
 
 /// The indexes of `numbers`, from the smallest number to the largest. Equal numbers keep their input order.
 pub(crate) fn ascending(numbers: impl IntoIterator<Item = u64>) -> Vec<u32> {
-    sorted(numbers.into_iter().zip(0..).collect())
+    sorted(&numbers.into_iter().collect::<Vec<_>>())
+}
+
+fn sorted(numbers: &[u64]) -> Vec<u32> {
+    // So few numbers are compared sooner than counted.
+    if numbers.len() <= 256 {
+        let indexes = sorted_indexes(numbers.len(), &mut |one, other| numbers[one].cmp(&numbers[other]));
+        return indexes.into_iter().map(|index| index as u32).collect();
+    }
+    let mut sorting = Sorting::ascending(numbers.iter().copied());
+    while !sorting.go_on() {}
+    sorting.order()
 }
 
 /// The indexes `0..count`, sorted by the predicate `before(a, b)`, which says whether `a` sorts before `b`. Ties keep ascending order.
@@ -81,90 +92,91 @@ pub fn by(count: u32, before: &mut dyn FnMut(u32, u32) -> bool) -> Vec<u32> {
     sorted
 }
 
-fn sorted(mut pairs: Vec<(u64, u32)>) -> Vec<u32> {
-    // Fewer numbers than a byte has values are compared sooner than counted.
-    if pairs.len() <= 256 {
-        pairs.sort_unstable();
-    }
-    let mut sorting = Sorting::new(pairs);
-    while !sorting.go_on() {}
-    sorting.order()
-}
+/// The bits of a number that one pass sorts by.
+const DIGIT: u32 = (1 << 11) - 1;
 
-/// A radix sort, byte by byte from the lowest; it keeps the order of equals. A million numbers are a few pictures' time, so it can
-/// be done step by step, which the standard library's sort cannot.
+/// A stable radix sort that can pause after each pass. It skips the bits that all numbers share.
 #[derive(Default)]
 pub(crate) struct Sorting {
-    pairs: Vec<(u64, u32)>,
-    next: Vec<(u64, u32)>,
-    /// How many bytes are done.
-    done: u32,
-    /// How many numbers there are, where they came in order.
-    in_order: Option<u32>,
+    count: u32,
+    /// Half of each number, and its index. It is empty if the numbers came in order.
+    pairs: Vec<(u32, u32)>,
+    next: Vec<(u32, u32)>,
+    /// The upper halves, by index. It is empty if they are all equal, as they usually are.
+    upper: Vec<u32>,
+    /// The bits that remain to be sorted by, from the half in `pairs` on.
+    differing: u64,
 }
 
 impl Sorting {
-    fn new(pairs: Vec<(u64, u32)>) -> Self {
-        Self { next: Vec::new(), pairs, done: 0, in_order: None }
-    }
-
-    /// The beginning of [`ascending`].
-    #[cfg(feature = "report")]
+    /// Starts [`ascending`].
     pub(crate) fn ascending(numbers: impl Iterator<Item = u64>) -> Self {
-        Self::new(numbers.zip(0..).collect())
+        let (mut pairs, mut upper) = (Vec::with_capacity(numbers.size_hint().0), Vec::new());
+        let (mut first, mut last, mut differing, mut is_sorted) = (None, 0, 0, true);
+        for (number, index) in numbers.zip(0..) {
+            let first = *first.get_or_insert(number);
+            differing |= number ^ first;
+            if differing >> 32 != 0 {
+                upper.resize(index as usize, (first >> 32) as u32);
+                upper.push((number >> 32) as u32);
+            }
+            pairs.push((number as u32, index));
+            (is_sorted, last) = (is_sorted && last <= number, number);
+        }
+        let count = pairs.len() as u32;
+        if is_sorted {
+            Self { count, ..Self::default() }
+        } else {
+            Self { count, pairs, next: Vec::new(), upper, differing }
+        }
     }
 
-    /// The beginning of [`descending`].
+    /// Starts [`descending`].
     #[cfg(feature = "report")]
     pub(crate) fn descending(numbers: impl Iterator<Item = u64> + Clone) -> Self {
         // As in a dump of a topic in which each key stands once.
         if numbers.clone().is_sorted_by(|one, next| one >= next) {
-            return Self { in_order: Some(numbers.count() as u32), ..Self::new(Vec::new()) };
+            return Self { count: numbers.count() as u32, ..Self::default() };
         }
-        Self::new(numbers.zip(0..).map(|(number, place)| (u64::MAX - number, place)).collect())
+        Self::ascending(numbers.map(|number| !number))
     }
 
-    /// One step; whether it was the last one.
+    /// Takes one pass, and returns whether the sort is done.
     pub(crate) fn go_on(&mut self) -> bool {
-        if self.in_order.is_some() || self.done == 0 && self.pairs.is_sorted() {
+        if self.differing == 0 {
             return true;
         }
-        let (pairs, byte) = (&self.pairs, self.done);
-        self.done += 1;
-        let digit = |pair: &(u64, u32)| (pair.0 >> (8 * byte)) as u8;
-        let mut ends = [0_usize; 256];
-        for pair in pairs {
-            if let Some(count) = ends.get_mut(usize::from(digit(pair))) {
-                *count += 1;
+        if self.differing as u32 == 0 {
+            self.differing >>= 32;
+            for (half, index) in &mut self.pairs {
+                *half = self.upper[*index as usize];
             }
         }
-        // What all have alike changes no order.
-        if !ends.contains(&pairs.len()) {
-            let mut sum = 0;
-            for end in &mut ends {
-                sum += *end;
-                *end = sum;
-            }
-            self.next.resize(pairs.len(), (0, 0));
-            for pair in pairs.iter().rev() {
-                if let Some(end) = ends.get_mut(usize::from(digit(pair))) {
-                    *end -= 1;
-                    if let Some(place) = self.next.get_mut(*end) {
-                        *place = *pair;
-                    }
-                }
-            }
-            core::mem::swap(&mut self.pairs, &mut self.next);
+        let shift = self.differing.trailing_zeros();
+        self.differing &= !u64::from(DIGIT << shift);
+        let digit = |pair: &(u32, u32)| (pair.0 >> shift & DIGIT) as usize;
+        let mut starts = [0_u32; DIGIT as usize + 1];
+        for pair in &self.pairs {
+            starts[digit(pair)] += 1;
         }
-        self.done == 8
+        let mut sum = 0;
+        for start in &mut starts {
+            (*start, sum) = (sum, sum + *start);
+        }
+        self.next.resize(self.pairs.len(), (0, 0));
+        for pair in &self.pairs {
+            let start = &mut starts[digit(pair)];
+            self.next[*start as usize] = *pair;
+            *start += 1;
+        }
+        core::mem::swap(&mut self.pairs, &mut self.next);
+        self.differing == 0
     }
 
-    /// The places in order, once all is done.
+    /// The sorted indexes, once the sort is done.
     pub(crate) fn order(self) -> Vec<u32> {
-        match self.in_order {
-            Some(count) => (0..count).collect(),
-            None => self.pairs.into_iter().map(|(_, place)| place).collect(),
-        }
+        drop(self.next);
+        if self.pairs.is_empty() { (0..self.count).collect() } else { self.pairs.iter().map(|pair| pair.1).collect() }
     }
 }
 
@@ -176,7 +188,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_order_is_that_of_the_standard_sort(numbers in vec(proptest::prop_oneof![any::<u64>(), 0..4_u64], 0..400)) {
+        fn the_order_is_that_of_the_standard_sort(
+            numbers in vec(proptest::prop_oneof![any::<u64>(), 0..4_u64], 0..600),
+            mask in proptest::sample::select(&[u64::MAX, 0xffff_ffff, 0xffff_fff8_0000_0000, 0x0001_8000_0001, 0][..]),
+            shared_bits in any::<u64>(),
+        ) {
+            let numbers: Vec<_> = numbers.iter().map(|number| number & mask | shared_bits & !mask).collect();
             let mut places: Vec<u32> = (0..numbers.len() as u32).collect();
             places.sort_by_key(|&place| numbers[place as usize]);
             let mut shared: Vec<u32> = (0..numbers.len() as u32).collect();

@@ -164,24 +164,24 @@ impl Table {
             take(&number(name.len()));
             take(name.as_bytes());
         }
-        let Entries { bytes, values: weights, .. } = self.rows.entries();
-        let (mut piece, mut end) = (Vec::new(), 0);
+        let Entries { bytes, ends, values: weights } = self.rows.entries();
         for weights in weights.chunks(PIECE) {
             take(weights.iter().map(|weight| weight.thousandths().to_le_bytes()).collect::<Vec<_>>().as_flattened());
         }
         let parts = || (0..self.len()).step_by(PIECE).map(|first| first..self.len().min(first + PIECE));
+        if self.width == 1 {
+            let end = |row: usize| (ends[row] | if self.null_row == Some(row) { NULL } else { 0 }).to_le_bytes();
+            parts().for_each(|rows| take(rows.map(end).collect::<Vec<_>>().as_flattened()));
+            return take(bytes);
+        }
+        let (mut piece, mut end) = (Vec::new(), 0);
         for rows in parts() {
             piece.clear();
-            for row in rows {
-                for cell in (0..self.width).map(|column| self.cell(row, column)) {
-                    end += cell.map_or(0, <[u8]>::len) as u32;
-                    piece.extend((if cell.is_some() { end } else { end | NULL }).to_le_bytes());
-                }
+            for cell in rows.flat_map(|row| self.cells(row)) {
+                end += cell.map_or(0, <[u8]>::len) as u32;
+                piece.push((if cell.is_some() { end } else { end | NULL }).to_le_bytes());
             }
-            take(&piece);
-        }
-        if self.width == 1 {
-            return take(bytes);
+            take(piece.as_flattened());
         }
         for rows in parts() {
             take(&rows.map(|row| self.split(row).0).collect::<Vec<_>>().concat());

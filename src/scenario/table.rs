@@ -389,7 +389,22 @@ impl Table {
         Self::from_candidates(tables, key as usize)
     }
 
+    /// Like [`Self::from_bytes`] for one table, but its cells stay in this allocation. Any other input is returned.
+    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
+    pub(crate) fn from_vec(mut bytes: Vec<u8>) -> Result<Self, Vec<u8>> {
+        let Some((table, cells)) = Self::without_cells(&bytes) else { return Err(bytes) };
+        bytes.truncate(cells.end);
+        bytes.drain(..cells.start);
+        bytes.shrink_to_fit();
+        Ok(Self { cells: bytes, ..table })
+    }
+
     fn decode(bytes: &[u8]) -> Option<Self> {
+        Self::without_cells(bytes).map(|(table, cells)| Self { cells: bytes[cells].into(), ..table })
+    }
+
+    /// Decodes all but the bytes of the cells, and returns where those are.
+    fn without_cells(bytes: &[u8]) -> Option<(Self, Range<usize>)> {
         let (count, rest) = word(bytes.strip_prefix(MAGIC)?)?;
         let (rows, mut rest) = word(rest)?;
         if count as usize > MAX_COLUMNS {
@@ -421,16 +436,11 @@ impl Table {
         let length = ends.last().map_or(0, |end| (end & !NULL) as usize);
         let notes =
             cells.get(length..).and_then(|rest| ColumnNotes::from_byte(*rest.first().filter(|_| rest.len() == 1)?));
+        let start = bytes.len() - cells.len();
         let cells = if notes.is_some() { &cells[..length] } else { cells };
         let whole = ends.last().is_none_or(|end| (end & !NULL) as usize == cells.len());
-        (ordered && whole).then(|| Self {
-            columns,
-            cells: cells.into(),
-            ends,
-            weights,
-            notes: notes.unwrap_or_default(),
-            ..Self::default()
-        })
+        let table = Self { columns, ends, weights, notes: notes.unwrap_or_default(), ..Self::default() };
+        (ordered && whole).then_some((table, start..start + cells.len()))
     }
 }
 

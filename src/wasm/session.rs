@@ -53,7 +53,10 @@ impl Session {
     /// Records with observed partitions may precede the data; see [`Given::from_bytes`].
     pub fn give(&mut self, bytes: Option<Vec<u8>>) {
         self.attempt = None;
-        self.given = bytes.map_or_default(|bytes| Given::from_bytes(&bytes));
+        self.given = bytes.map(Table::from_vec).map_or_default(|table| match table {
+            Ok(table) => Given::of(Rc::new(table)),
+            Err(bytes) => Given::from_bytes(&bytes),
+        });
     }
 
     /// Sets the commands that decide the hash tags, as the reader encodes them.

@@ -47,7 +47,7 @@ export const start = () => (ready ??= init({ module_or_path: load('pkg/reader_bg
   throw error;
 }));
 
-/** The last head that was sniffed, since a file is read once for each candidate column. @type {{head: Uint8Array, settings: string, reader: Reader} | undefined} */
+/** The last head that was sniffed, since each step of an import opens the file. @type {{head: Uint8Array, settings: string, reader: Reader} | undefined} */
 let sniffed;
 
 /**

@@ -13,6 +13,9 @@ import { isAlone } from '../base/files.js';
 /** So many milliseconds of the page's own thread are taken at a time: half of a picture. */
 const SLICE = 8;
 
+/** A worker that has built a table of this size is ended, since WebAssembly never returns memory. */
+const LARGE_TABLE_BYTES = 1 << 24;
+
 const closed = () => new DOMException('closed', 'AbortError');
 
 /** @param {Source} source */
@@ -90,6 +93,7 @@ export class DataReader {
   async read(source, wanted, course = {}) {
     const blob = blobOf(source);
     const table = await this.#ask('read', blob, wanted, course);
+    if (table?.bytes.length >= LARGE_TABLE_BYTES && this.#waiting.size === 0) this.close();
     return table ?? (await import('./read.js')).read(blob, wanted, SLICE, course.progress ?? (() => {}), course.signal);
   }
 
