@@ -603,17 +603,13 @@ impl Redis {
     pub(crate) fn fill_into(out: &mut Vec<u8>, pattern: &str, key: &[u8], tags: bool) {
         let (open, close): (&[u8], &[u8]) = if tags { (b"{", b"}") } else { (b"", b"") };
         let mut rest = pattern.as_bytes();
-        while let Some((&byte, after)) = rest.split_first() {
-            if let Some(after) = rest.strip_prefix(PLACEHOLDER.as_bytes()) {
-                for part in [open, key, close] {
-                    out.extend_from_slice(part);
-                }
-                rest = after;
-            } else {
-                out.push(byte);
-                rest = after;
+        while let Some(at) = rest.windows(PLACEHOLDER.len()).position(|text| text == PLACEHOLDER.as_bytes()) {
+            for part in [&rest[..at], open, key, close] {
+                out.extend_from_slice(part);
             }
+            rest = &rest[at + PLACEHOLDER.len()..];
         }
+        out.extend_from_slice(rest);
     }
 }
 

@@ -50,7 +50,7 @@ pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
 
 /// The parts of a key between its colons and slashes, or else between its strongest punctuation.
 pub(super) fn whole_parts(key: &[u8]) -> impl Iterator<Item = Range<usize>> {
-    let is_separator = |byte: &u8| b":/".contains(byte);
+    let is_separator = |byte: &u8| matches!(byte, b':' | b'/');
     let parts: Vec<_> = if key.iter().any(is_separator) {
         let ends = (0..=key.len()).filter(|at| key.get(*at).is_none_or(is_separator));
         ends.scan(0, |start, end| Some(core::mem::replace(start, end + 1)..end)).collect()

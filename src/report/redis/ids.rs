@@ -1,11 +1,15 @@
 //! The ids of a key list, and the table of *names* that it gives: an id has one name for each key pattern, and a Redis key is its own.
 
 use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec::Vec};
-use core::{fmt, ops::Range};
+use core::{
+    fmt,
+    ops::Range,
+    sync::atomic::{AtomicU32, Ordering::Relaxed},
+};
 
 use super::{
     families::{key_at, whole_parts},
-    is_one_slot, reading,
+    reading,
 };
 use crate::{
     cache::{Budget, Job, Resumable},
@@ -23,6 +27,8 @@ pub(crate) struct Ids {
     /// The text before and after the id in each pattern.
     affixes: Vec<[Vec<u8>; 2]>,
     listed: Counter,
+    /// The id that was found last. Every pass meets the names in the order of their ids, which spares it a cache miss for each.
+    recent: AtomicU32,
     /// The Redis keys without a listed id, by their first part.
     unrelated: Counter,
 }
@@ -53,7 +59,9 @@ impl Ids {
     }
 
     pub fn contains(&self, key: &[u8]) -> bool {
-        self.listed.find(key).is_some()
+        let recent = self.recent.load(Relaxed);
+        let nearby = (recent..self.count()).take(2).find(|id| self.listed.name(*id) == key);
+        nearby.or_else(|| self.listed.find(key)).inspect(|id| self.recent.store(*id, Relaxed)).is_some()
     }
 
     /// Where a name has a listed id: in a pattern, or else as a whole part. A name that has a hash tag keeps it, and has none.
@@ -62,7 +70,7 @@ impl Ids {
             return None;
         }
         let id = self.in_pattern(name).or_else(|| self.as_part(name).filter(|_| !self.is_in_large_family(name)))?;
-        (!name[..id.end].iter().any(|byte| b"{}".contains(byte))).then_some(id)
+        (!name[..id.end].iter().any(|byte| matches!(byte, b'{' | b'}'))).then_some(id)
     }
 
     fn as_part(&self, name: &[u8]) -> Option<Range<usize>> {
@@ -83,8 +91,17 @@ impl Ids {
         })
     }
 
-    fn names(&self, id: &[u8], is_tagged: bool) -> impl Iterator<Item = Vec<u8>> {
-        self.settings.patterns.iter().map(move |pattern| Redis::fill(pattern, id, is_tagged))
+    /// Visits an id's names, which it builds in `buffer`, and tells whether they are in several slots.
+    fn is_split(&self, id: &[u8], is_tagged: bool, buffer: &mut Vec<u8>, mut visit: impl FnMut(u64, &[u8])) -> bool {
+        let (mut first, mut is_split) = (None, false);
+        for (index, pattern) in (0..).zip(&self.settings.patterns) {
+            buffer.clear();
+            Redis::fill_into(buffer, pattern, id, is_tagged);
+            let slot = slot(buffer);
+            is_split |= *first.get_or_insert(slot) != slot;
+            visit(index, buffer);
+        }
+        is_split
     }
 }
 
@@ -161,7 +178,13 @@ impl Progress {
         let affixes = settings.patterns.iter().filter_map(|pattern| pattern.split_once(PLACEHOLDER));
         let affixes = affixes.map(|(prefix, suffix)| [prefix.into(), suffix.into()]).collect();
         let names = (count > 0 && fits).then(|| Names {
-            ids: Arc::new(Ids { settings, affixes, listed: Counter::default(), unrelated: Counter::default() }),
+            ids: Arc::new(Ids {
+                settings,
+                affixes,
+                listed: Counter::default(),
+                recent: AtomicU32::new(0),
+                unrelated: Counter::default(),
+            }),
             all: Rc::new(Table::new([""])),
             others: Rc::new(Table::new([""])),
             input_rows: Vec::new(),
@@ -193,20 +216,18 @@ impl Progress {
                 }
             })?;
         }
-        let ids = Arc::clone(&names.ids);
+        let (ids, mut buffer) = (Arc::clone(&names.ids), Vec::new());
         budget.scan(unnamed, COST_PER_ROW, |range| {
             for (row, key) in keys(range) {
                 let (weight, first) = (rows.weight(row), names.all.len());
                 if is_id[row] {
                     let count = ids.settings.patterns.len() as u64;
-                    for (index, name) in (0..).zip(ids.names(&key, false)) {
+                    let is_split = ids.is_split(&key, false, &mut buffer, |index, name| {
                         let part = Weight::from_thousandths((weight.thousandths() + index) / count);
-                        names.push(&name, row, part.plus(repeated.get(&name).copied().unwrap_or_default()));
-                    }
-                    for (count, is_tagged) in names.split_ids.iter_mut().zip([false, true]) {
-                        let slots: Vec<_> = ids.names(&key, is_tagged).map(|name| slot(&name)).collect();
-                        *count += u32::from(!is_one_slot(&slots));
-                    }
+                        names.push(name, row, part.plus(repeated.get(name).copied().unwrap_or_default()));
+                    });
+                    names.split_ids[0] += u32::from(is_split);
+                    names.split_ids[1] += u32::from(ids.is_split(&key, true, &mut buffer, |_, _| {}));
                 } else if !repeated.contains_key(&*key) {
                     names.push(&key, row, weight);
                 }

@@ -22,7 +22,7 @@ const MIN_KEYS_OF_REGIONS: usize = 20;
 
 /// Whether a key is an id unless another key groups with it.
 pub(crate) fn looks_like_id(key: &[u8]) -> bool {
-    !key.is_empty() && (!key.iter().any(|byte| b":/{}".contains(byte)) || is_time(key))
+    !key.is_empty() && (!key.iter().any(|byte| matches!(byte, b':' | b'/' | b'{' | b'}')) || is_time(key))
 }
 
 /// Whether each of the scenario's rows is an id.

@@ -73,7 +73,7 @@ pub(super) fn is_token(text: &[u8]) -> bool {
         |word: &[u8]| word.iter().skip(1).any(u8::is_ascii_uppercase) && word.iter().any(u8::is_ascii_lowercase);
     text.len() >= MIN_LENGTH
         && text.iter().any(u8::is_ascii_uppercase)
-        && text.iter().all(|byte| byte.is_ascii_alphanumeric() || b"-_+=".contains(byte))
+        && text.iter().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'+' | b'='))
         && text.split(|byte| !byte.is_ascii_alphanumeric()).any(has_both_cases)
         && 3 * text.windows(2).filter(is_unlike_a_word).count() >= text.len()
 }
