@@ -105,15 +105,15 @@ impl Fields<'_> {
     }
 
     fn end_row(&mut self, values: impl IntoIterator<Item = Value>) {
-        for value in values {
-            self.value(value);
-        }
+        // A `for` loop over a chain of iterators takes as long as the writing.
+        values.into_iter().for_each(|value| self.value(value));
         self.out.end_row();
     }
 
+    #[inline]
     fn value(&mut self, value: Value) {
         match value {
-            Value::Index(index) => self.out.number(index.into()),
+            Value::Index(index) => self.out.whole(index),
             Value::Weight(weight) => self.out.number(weight),
             _ => {
                 let known = self.texts.iter().position(|(known, _)| *known == value).unwrap_or_else(|| {

@@ -28,12 +28,17 @@ impl Writer {
     /// A number that is not negative.
     #[expect(clippy::float_cmp, reason = "tests for a whole number, which is far quicker to format")]
     pub fn number(&mut self, number: f64) {
-        self.separate();
         let whole = number as u32;
-        if f64::from(whole) == number {
-            self.bytes.extend_from_slice(itoa::Buffer::new().format(whole).as_bytes());
-        } else {
-            self.bytes.extend_from_slice(number.to_string().as_bytes());
+        if f64::from(whole) == number { self.whole(whole) } else { self.field(Some(number.to_string().as_bytes())) }
+    }
+
+    pub fn whole(&mut self, number: u32) {
+        self.separate();
+        // Most partitions and weights have two digits at most, and copying a fixed number of bytes needs no call.
+        match number {
+            0..10 => self.bytes.push(b'0' + number as u8),
+            10..100 => self.bytes.extend([number / 10, number % 10].map(|digit| b'0' + digit as u8)),
+            _ => self.bytes.extend_from_slice(itoa::Buffer::new().format(number).as_bytes()),
         }
     }
 
@@ -66,9 +71,9 @@ impl Writer {
 
 /// Whether a field certainly needs no escape: it starts with a letter or digit, and has only visible ASCII from the hyphen on.
 fn is_plain(field: &[u8]) -> bool {
-    // Counting is vectorized, which `all` is not.
-    let others = field.iter().filter(|byte| !matches!(byte, b'-'..=b':' | b'<'..=b'~')).count();
-    others == 0 && field.first().is_some_and(u8::is_ascii_alphanumeric)
+    // This is vectorized, which `all` is not.
+    let has_others = field.iter().fold(false, |found, byte| found | !(b'-'..=b'~').contains(byte) | (*byte == b';'));
+    !has_others && field.first().is_some_and(u8::is_ascii_alphanumeric)
 }
 
 /// Besides what RFC 4180 requires, this quotes what a parser could alter: invalid UTF-8, the empty string, outer white space and a
