@@ -35,6 +35,9 @@ pub(crate) fn is_ascii_from(text: &[u8], lowest: u8) -> bool {
     words.all(|word| outside(word) & u64::from_le_bytes([0x80; 8]) == 0)
 }
 
+/// The length of the longest text for which [`is_na`] or [`is_null`] holds.
+pub(crate) const MAX_NULL_WORD: usize = "<null>".len();
+
 /// Whether R or a spreadsheet has printed this for a missing value. That is certain only among numbers, since `NA` is also a region.
 pub(crate) fn is_na(text: &[u8]) -> bool {
     matches!(text, b"NA" | b"N/A" | b"#N/A")

@@ -1,4 +1,5 @@
 //! Takes the chosen cells and the weight out of each row of a block. This needs no earlier block, so any thread can do it.
+#![expect(clippy::inline_always, reason = "run for each row of a large file, where a call takes as long as the work")]
 
 use alloc::{string::String, vec::Vec};
 
@@ -10,6 +11,7 @@ use crate::{
         model::{Choice, Code, Form, Shape, Sight, Style},
         table::NULL,
         text::{
+            MAX_NULL_WORD,
             cells::{Cell, Fields},
             is_ascii_from, is_na, is_null, number, unlabelled,
         },
@@ -98,6 +100,8 @@ struct Rules {
 pub(super) struct Selector {
     rules: Rules,
     key_decoder: Option<KeyDecoder>,
+    /// The field that is the whole key, unless it or its row needs more than [`Self::add_ordinary`].
+    sole_key: Option<usize>,
     /// Every field that is used.
     places: Vec<usize>,
     /// Where each cell of a row ends.
@@ -151,7 +155,12 @@ impl Selector {
         let observed = sight.map(|sight| {
             Observations::new(sight.columns().map(|index| index.map(|index| (place(index), label(index)))))
         });
-        Self { rules, key_decoder, places, ends: Vec::new(), rows: Rows { observed, ..Rows::default() } }
+        let is_ordinary = key_decoder.is_none() && rules.changes.is_none() && !shape.form.is_printed();
+        let sole_key = match &rules.columns[..] {
+            [column] if is_ordinary && column.label.is_empty() => Some(column.place),
+            _ => None,
+        };
+        Self { rules, key_decoder, sole_key, places, ends: Vec::new(), rows: Rows { observed, ..Rows::default() } }
     }
 
     pub(super) fn clear(&mut self) {
@@ -167,7 +176,6 @@ impl Selector {
     }
 
     /// Why a row is of no use for these columns, although it may be for others.
-    #[cold]
     fn fault(&self, fields: Fields) -> Option<ExceptionKind> {
         let faults = || fields.faults().iter().filter(|(place, _)| self.places.contains(place));
         let is_absent = self.rules.form == Form::Named && self.places.iter().all(|at| fields.get(*at) == Cell::Missing);
@@ -175,7 +183,30 @@ impl Selector {
         rejected.or((is_absent || faults().next().is_some()).then_some(ExceptionKind::Skipped))
     }
 
-    #[inline]
+    /// Like [`Self::add`], for a row that certainly gets no remark. For any other it does nothing, and returns `None`.
+    #[inline(always)]
+    fn add_ordinary(&mut self, line: u32, fields: Fields) -> Option<()> {
+        let key = fields.text(self.sole_key?);
+        let is_word = key.len() <= MAX_NULL_WORD && (key.is_empty() || is_null(key, self.rules.form) || is_na(key));
+        if is_word || !is_ascii_from(key, 1) || !fields.faults().is_empty() {
+            return None;
+        }
+        let weight = match self.rules.weight {
+            Some(place) => number::count(fields.text(place))?,
+            None => Weight::ONE,
+        };
+        self.rows.keys.push(key, weight);
+        self.rows.end_row(line, fields, weight, &self.rules);
+        Some(())
+    }
+
+    #[inline(never)]
+    fn add_any(&mut self, line: u32, fields: Fields) {
+        if let Some(kind) = self.fault(fields).or_else(|| self.add(line, fields).err().map(ExceptionKind::Note)) {
+            self.except(line, kind);
+        }
+    }
+
     fn add(&mut self, line: u32, fields: Fields) -> Result<(), Code> {
         let Self { rules, key_decoder, ends, rows, .. } = self;
         let fields = key_decoder.as_mut().map_or(Ok(fields), |decoder| decoder.decode(fields))?;
@@ -200,16 +231,23 @@ impl Selector {
         if remarks != Remarks::default() {
             rows.exceptions.push(Exception { position: rows.lines.len(), line, kind: ExceptionKind::Row(remarks) });
         }
-        rows.lines.push(line);
-        if let Some(observed) = &mut rows.observed {
-            observed.add(fields, weight, |text, place| is_null(text, rules.form) && rules.may_be_null(fields, place));
-        }
+        rows.end_row(line, fields, weight, rules);
         Ok(())
     }
 }
 
+impl Rows {
+    /// Completes the row whose key was added last.
+    #[inline(always)]
+    fn end_row(&mut self, line: u32, fields: Fields, weight: Weight, rules: &Rules) {
+        self.lines.push(line);
+        if let Some(observed) = &mut self.observed {
+            observed.add(fields, weight, |text, place| is_null(text, rules.form) && rules.may_be_null(fields, place));
+        }
+    }
+}
+
 impl Rules {
-    #[inline]
     fn weight(&self, fields: Fields, remarks: &mut Remarks) -> Result<Weight, Code> {
         let Some(text) = self.weight.map(|place| fields.text(place)) else { return Ok(Weight::ONE) };
         if text.trim_ascii().is_empty() {
@@ -226,11 +264,6 @@ impl Rules {
     }
 
     /// A column's value; `None` is null.
-    #[expect(
-        clippy::inline_always,
-        reason = "run for each row of a large file, where a call takes as long as the work"
-    )]
-    #[inline(always)]
     fn cell<'a>(&self, fields: Fields<'a>, column: &Column, remarks: &mut Remarks) -> Result<Option<&'a [u8]>, Code> {
         let text = match fields.get(column.place) {
             Cell::Text(text) => text,
@@ -269,10 +302,8 @@ fn is_cut(text: &[u8]) -> bool {
 impl Sink for Vec<Selector> {
     fn row(&mut self, line: u32, fields: Fields) {
         for selector in self {
-            let may_fail = !fields.faults().is_empty() || selector.rules.form == Form::Named;
-            let fault = if may_fail { selector.fault(fields) } else { None };
-            if let Some(kind) = fault.or_else(|| selector.add(line, fields).err().map(ExceptionKind::Note)) {
-                selector.except(line, kind);
+            if selector.add_ordinary(line, fields).is_none() {
+                selector.add_any(line, fields);
             }
         }
     }

@@ -161,12 +161,15 @@ fn without_blanks(text: &[u8]) -> Option<Vec<u8>> {
     })
 }
 
+/// The weight of a few digits, as most are.
+#[inline]
+pub(crate) fn count(text: &[u8]) -> Option<Weight> {
+    let count = time::whole(text).filter(|count| *count <= u32::MAX.into())?;
+    Some(Weight::from_thousandths(count * 1_000))
+}
+
 /// A weight, and what is to be said about it; or why it is none.
 pub(crate) fn read(text: &[u8], style: Style) -> Result<(Weight, Option<Code>), Code> {
-    // Most weights are a few digits.
-    if let Some(count) = time::whole(text).filter(|count| *count <= u32::MAX.into()) {
-        return Ok((Weight::from_thousandths(count * 1_000), None));
-    }
     let text = text.trim_ascii();
     let text = text.strip_suffix(b"%").map_or(text, <[u8]>::trim_ascii_end);
     let closed = without_blanks(text);
