@@ -19,7 +19,7 @@ use crate::{key::Format, report::label, scenario::table::name_columns};
 /// Smaller than the standard one by kilobytes, and quick for many small pieces. Where both are one module, that has its own.
 #[cfg(not(feature = "wasm"))]
 #[global_allocator]
-static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
+static ALLOCATOR: rlsf::GlobalTlsf = rlsf::GlobalTlsf::new();
 
 /// The number of leading bytes of a file to pass for format detection.
 #[wasm_bindgen(js_name = headLength)]
