@@ -101,7 +101,13 @@ export class App {
     };
     const imports = (this.#imports = new Imports(actions, signal));
     this.#entry = new Entry(context, this.element, imports);
-    acceptAnywhere(this.element, actions.can().document, (source) => imports.receive(source), signal);
+    acceptAnywhere(
+      this.element,
+      actions.can().document,
+      (source) => imports.receive(source),
+      signal,
+      () => imports.warmUp(),
+    );
     acceptInFields(this.element, imports, context);
     this.#toolbar = new Toolbar(context, parts.share, startOver);
     this.#start = new Start(context, this.#entry, imports, startOver);

@@ -17,8 +17,9 @@ export const isInField = (event) =>
  * @param {boolean} hasDocument
  * @param {(source: File | string) => void} receive
  * @param {AbortSignal} signal
+ * @param {() => void} [expectFile] called when a file is dragged in
  */
-export function acceptAnywhere(frame, hasDocument, receive, signal) {
+export function acceptAnywhere(frame, hasDocument, receive, signal, expectFile) {
   const area = hasDocument ? document.documentElement : frame;
   // Text that is dragged within the page is not input.
   let isOwnDrag = false;
@@ -33,6 +34,7 @@ export function acceptAnywhere(frame, hasDocument, receive, signal) {
       data.types.includes('Files') && !(event.type === 'paste' && data.files[0]?.type.startsWith('image/'));
     if (!isFile && (isOwnDrag || isInField(event) || !data.types.includes('text/plain'))) return;
     event.preventDefault();
+    if (isFile && event.type === 'dragover' && !frame.hasAttribute('data-over')) expectFile?.();
     setAttribute(frame, 'data-over', event.type === 'dragover');
     const source = isFile ? data.files[0] : data.getData('text/plain');
     if (source && (event.type === 'drop' || event.type === 'paste')) receive(source);
