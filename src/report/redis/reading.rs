@@ -6,7 +6,7 @@
 //! 3. A pattern is read as its first key is. It changes no single key, since only that first key would be compared.
 //! 4. A long list has one reading: that of most of its keys. Keys that the user typed beside it keep their own.
 
-use alloc::{borrow::Cow, boxed::Box, collections::BTreeSet, rc::Rc, vec, vec::Vec};
+use alloc::{boxed::Box, collections::BTreeSet, rc::Rc, vec, vec::Vec};
 use core::ops::Range;
 
 use super::families::{COST_PER_KEY, Plan, Profile, are_grouped_by_id, inner_ids, is_time, key_at};
@@ -130,8 +130,8 @@ fn has_mostly_ids(list: &Table, budget: &Budget) -> Resumable<bool> {
     })
 }
 
-/// The rows that remain, and the number of keys so far that pass a test.
-type Count = Job<(), (Range<usize>, usize)>;
+/// The rows that remain, and the numbers of keys so far that fail and pass a test.
+type Count = Job<(), (Range<usize>, [usize; 2])>;
 
 /// `test` makes the test, which a finished job does not need.
 fn is_true_of_most<Test: Fn(&[u8]) -> bool>(
@@ -140,11 +140,16 @@ fn is_true_of_most<Test: Fn(&[u8]) -> bool>(
     budget: &Budget,
     test: &dyn Fn() -> Test,
 ) -> Resumable<bool> {
-    let resume = |(remaining, count): &mut (Range<usize>, usize)| {
+    let resume = |(remaining, counts): &mut (Range<usize>, [usize; 2])| {
         let passes = test();
         budget.scan(remaining, COST_PER_KEY, |range| {
-            *count += range.filter_map(|row| key_at(list, row)).filter(|key: &Cow<[u8]>| passes(key)).count();
+            for row in range {
+                if counts.iter().any(|count| 2 * count > list.len()) {
+                    break;
+                }
+                counts[usize::from(key_at(list, row).is_some_and(|key| passes(&key)))] += 1;
+            }
         })
     };
-    Ok(2 * job.run((list.cache(), ()), budget, || Ok((0..list.len(), 0)), resume)?.1 > list.len())
+    Ok(2 * job.run((list.cache(), ()), budget, || Ok((0..list.len(), [0; 2])), resume)?.1[1] > list.len())
 }

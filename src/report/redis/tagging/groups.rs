@@ -39,6 +39,8 @@ pub(super) struct Groups {
     remaining: Range<usize>,
     /// A group's name is its [`Tag::kind`], then the part's value.
     pub counter: Counter,
+    /// A buffer for one such name.
+    name: Vec<u8>,
     /// Each row's group, and where the part is in its key. Finding that is most of the work of a rename.
     of_row: Vec<Option<(u32, Range<u32>)>>,
     /// For each group, a bit for each row of the [`Listing`] that has keys in it.
@@ -124,8 +126,10 @@ impl Groups {
         self.without_part += u32::from(tag.is_none());
         let Tag { range, prefix, kind, family } = tag?;
         let text = prefix.as_ref().map_or(&bare.name[range.clone()], |prefix| prefix.as_bytes());
-        let name = [&kind.to_le_bytes(), text].concat();
-        let group = self.counter.add(&name, rows.weight(row).thousandths());
+        self.name.clear();
+        self.name.extend_from_slice(&kind.to_le_bytes());
+        self.name.extend_from_slice(text);
+        let group = self.counter.add(&self.name, rows.weight(row).thousandths());
         self.listed_rows.resize(self.counter.groups.len(), 0);
         if let Some(listed) = listing.and_then(|listing| listing.row_of_family(family)) {
             self.listed_rows[group as usize] |= 1 << listed;
