@@ -350,9 +350,10 @@ test("Markdown has the sentence, the table and the link", async ({ page, baseURL
 | \`\`c\`d\`\` | ${await row(page, 1)} | yes | 1 |
 | \`_x_\` | ${await row(page, 2)} | yes | 1 |
 
-[Copartition](<${baseURL}#${await page.evaluate(() => document.querySelector("co-partition").link)}>)
+[Copartition](<${baseURL}#${await page.evaluate(() => document.querySelector("co-partition").link)}&>)
 `);
-  expect(text).toContain("rows=a%7Cb;c%60d;_x_");
+  // Chat programs would leave a final underscore out of the link.
+  expect(text).toContain("rows=a%7Cb;c%60d;_x_&>");
 });
 
 test("Markdown for a ticket has the fix that is shown, its lines and what it costs", { tag: "@full" }, async ({ page }) => {
