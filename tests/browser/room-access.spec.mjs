@@ -91,7 +91,14 @@ async function expectCleanStart(room, { slide, phone, notes }) {
   await shows([slide], '0 of 1 sent a key');
   await expect(slide.locator('.record')).toHaveText(Array(3).fill('BBCA'));
   await expect(slide.getByLabel('Your name')).toHaveValue('');
-  expect(await slide.evaluate(() => location.href + JSON.stringify(sessionStorage))).not.toMatch(/Priya|maple/);
+  const { items, entry } = await slide.evaluate(() => ({
+    items: [['address', location.href], ...Object.entries(sessionStorage)],
+    entry: JSON.stringify(history.state),
+  }));
+  expect(items.join()).not.toContain('maple');
+  // An earlier history entry keeps what the presenter tried, as its address does.
+  const isCurrent = ([name]) => entry.includes(/^copartition-tab:(.+)/.exec(name)?.[1] ?? '');
+  expect(items.filter(isCurrent).join()).not.toContain('Priya');
   await notes.goto(room.address(`/notes?key=${room.server.access.secrets.key}`));
   await expect(notes.getByLabel('The code in the terminal')).toBeVisible();
 }
