@@ -65,15 +65,15 @@ impl Parameters {
     /// A wide sweep has the current count and the smallest allowed ones, counts at equal steps for the chart, and allowed multiples of the
     /// group size at equal steps.
     pub fn swept_counts(self) -> Vec<u32> {
-        let Self { first_swept_count: first, last_swept_count: last, min_allowed_count: least, .. } = self;
+        let Self { first_swept_count: first, last_swept_count: last, min_allowed_count: lowest, .. } = self;
         let is_narrow = last - first < MAX_CONSECUTIVE_COUNTS;
         // The chart labels the multiples of a power of two.
         let step = (last - first).div_ceil(SAMPLED_COUNTS).next_power_of_two();
-        let balanced_step = ((last - least).div_ceil(SAMPLED_COUNTS).max(1)).next_multiple_of(self.group.size);
+        let balanced_step = ((last - lowest).div_ceil(SAMPLED_COUNTS).max(1)).next_multiple_of(self.group.size);
         let first_balanced = self.smallest_count_divisible_by(self.group.size);
         let is_sampled = |count: u32| {
             [Some(first), Some(last), self.current_count].contains(&Some(count))
-                || (least..least + SAMPLED_COUNTS).contains(&count)
+                || (lowest..lowest + SAMPLED_COUNTS).contains(&count)
                 || count.is_multiple_of(step)
                 || count.checked_sub(first_balanced).is_some_and(|more| more.is_multiple_of(balanced_step))
         };

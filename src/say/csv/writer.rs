@@ -72,7 +72,7 @@ impl Writer {
 /// Whether a field certainly needs no escape: it starts with a letter or digit, and has only visible ASCII from the hyphen on.
 fn is_plain(field: &[u8]) -> bool {
     // This is vectorized, which `all` is not.
-    let has_others = field.iter().fold(false, |found, byte| found | !(b'-'..=b'~').contains(byte) | (*byte == b';'));
+    let has_others = field.iter().fold(false, |found, byte| found | !matches!(byte, b'-'..=b':' | b'<'..=b'~'));
     !has_others && field.first().is_some_and(u8::is_ascii_alphanumeric)
 }
 
