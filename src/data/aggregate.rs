@@ -25,7 +25,7 @@ pub use warnings::warnings;
 /// The most bytes that are parsed before their keys are counted, so that those stay in the processor's cache.
 const MAX_BLOCK: usize = 1 << 18;
 
-/// A streaming parser that aggregates a file of keys into distinct rows and sums their [`Weight`]s.
+/// A streaming parser that aggregates a file of keys into distinct rows and sums their [weights](crate::scenario::Weight).
 ///
 /// Create it from a detected [`Shape`], [`feed`](Self::feed) it the whole input from the first byte, and call [`finish`](Self::finish).
 /// Chunks may be split at any byte.
