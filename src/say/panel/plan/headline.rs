@@ -66,7 +66,7 @@ fn no_count_is_enough(messages: &PlanMessages) -> Sentence {
     } else if has_hot_key || rate_exceeds_group_capacity {
         "plan.lead.no-count" // "No partition count is enough for 4 consumers."
     } else if plan.stable_keys {
-        "plan.lead.none-found" // "No partition count up to 64 is enough …"
+        "plan.lead.none-found" // "No tested partition count up to 64 is enough …"
     } else {
         "plan.lead.unreliable" // "No partition count is reliably enough …"
     };
