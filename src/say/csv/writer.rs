@@ -71,9 +71,9 @@ impl Writer {
 
 /// Whether a field certainly needs no escape: it starts with a letter or digit, and has only visible ASCII from the hyphen on.
 fn is_plain(field: &[u8]) -> bool {
-    // This is vectorized, which `all` is not.
-    let has_others = field.iter().fold(false, |found, byte| found | !matches!(byte, b'-'..=b':' | b'<'..=b'~'));
-    !has_others && field.first().is_some_and(u8::is_ascii_alphanumeric)
+    // This is vectorized, which `all` and a pattern with two ranges are not.
+    let other = |byte: &u8| u8::from(byte.wrapping_sub(b'-') > b'~' - b'-') | u8::from(*byte == b';');
+    field.iter().fold(0, |found, byte| found | other(byte)) == 0 && field.first().is_some_and(u8::is_ascii_alphanumeric)
 }
 
 /// Besides what RFC 4180 requires, this quotes what a parser could alter: invalid UTF-8, the empty string, outer white space and a
