@@ -157,7 +157,7 @@ Compare ratios, since times depend on the machine; on a busy one, ratios vary by
 
 ${table(['100 MB of', 'columns', 'page, ms', 'duckdb-wasm, ms', 'speedup', 'MiB'], pageRows)}
 
-A fresh page is timed from the drop to the rendered charts of its candidate keys, including the start of its worker. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
+A fresh page is timed from the drop to the rendered charts of its candidate keys, including the start of its worker, which begins with the drag some 50 ms earlier. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
 
 ${table(['100 MB of', 'columns', 'CLI, ms', 'DuckDB, ms', 'speedup', 'MiB'], cliRows)}
 
@@ -177,7 +177,6 @@ These are the ten worst of its ${wide.rows.length} rows, as multiples of the CLI
 ${table(WIDE_HEAD, wide.rows.slice(0, 10).map(wideCells))}
 
 The CLI is timed from start to exit, and the page by its main thread's processor time. Growth compares the plain keys with 100,000 of them, so 10 is linear. Tasks under 50 ms are omitted.
-Plan and Lag evaluate every count up to the topic's own, so 10,000 partitions take thousands of passes over the keys.
 
 ## Inspect
 
