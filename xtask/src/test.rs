@@ -14,6 +14,8 @@ use crate::{Result, bench, browser, build, clients, dist, fuzz, hosts, lanes, li
 /// The words after `test` that select a scope.
 const SCOPES: [(&str, Scope); 2] = [("rest", Scope::Rest), ("full", Scope::Full)];
 
+const OMIT: &str = "--no-";
+
 const ALWAYS: &[Scope] = &[Scope::Quick, Scope::Rest, Scope::Full];
 const REST: &[Scope] = &[Scope::Rest, Scope::Full];
 const FULL: &[Scope] = &[Scope::Full];
@@ -126,24 +128,28 @@ pub fn names() -> String {
     steps().map(|step| step.name).collect::<Vec<_>>().join(" ")
 }
 
-/// Runs the steps of a scope, or the named steps and spec files, and stops at the first that fails.
+/// Runs the steps of a scope, or the named steps and spec files, and stops at the first that fails. `--no-STEP` omits a step.
 pub fn run(asked: &[&str]) -> Result {
     let (scope, asked) = match SCOPES.iter().find(|(word, _)| asked.first() == Some(word)) {
         Some(&(_, scope)) => (scope, &asked[1..]),
         None => (Scope::Quick, asked),
     };
-    let (specs, mut named): (Vec<&str>, Vec<&str>) = asked.iter().partition(|name| name.contains(".spec"));
+    let omitted: Vec<_> = asked.iter().filter_map(|name| name.strip_prefix(OMIT)).collect();
+    let asked = asked.iter().filter(|name| !name.starts_with(OMIT));
+    let (specs, mut named): (Vec<&str>, Vec<&str>) = asked.partition(|name| name.contains(".spec"));
     let specs = specs.into_iter().map(browser::find_spec).collect::<Result<Vec<_>>>()?;
     let mut needed = Vec::new();
     if !specs.is_empty() {
         named.extend(BEFORE_SPECS);
         needed = browser::needs(scope);
     }
-    if let Some(unknown) = named.iter().find(|wanted| steps().all(|step| step.name != **wanted)) {
+    if let Some(unknown) = named.iter().chain(&omitted).find(|wanted| steps().all(|step| step.name != **wanted)) {
         return Err(format!("there is no step `{unknown}`: {}", names()).into());
     }
-    let is_selected =
-        |step: &&Step| if named.is_empty() { step.scopes.contains(&scope) } else { named.contains(&step.name) };
+    let is_selected = |step: &&Step| {
+        let is_asked = if named.is_empty() { step.scopes.contains(&scope) } else { named.contains(&step.name) };
+        is_asked && !omitted.contains(&step.name)
+    };
     needed.extend(steps().filter(is_selected).flat_map(|step| (step.needs)(scope)));
     needs::require(&needed)?;
 
