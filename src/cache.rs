@@ -72,6 +72,42 @@ impl Budget {
     }
 }
 
+/// The passes of a job over its rows, one after another. The job's cache entry remembers how far they got, so each pass must have the same
+/// length whenever the job resumes.
+pub(crate) struct Passes<'a> {
+    budget: &'a Budget,
+    /// The number of rows that all passes have visited.
+    visited: &'a mut usize,
+    /// The number of rows in the passes before the next one.
+    before: usize,
+}
+
+impl Passes<'_> {
+    /// Makes or continues the next pass over `len` rows, at `cost` each.
+    pub fn each(&mut self, len: usize, cost: usize, mut visit: impl FnMut(usize)) -> Resumable<()> {
+        self.slice(len, cost, |rows| {
+            for row in rows {
+                visit(row);
+            }
+        })
+    }
+
+    /// The same, with all rows that the budget allows at once.
+    pub fn slice(&mut self, len: usize, cost: usize, visit: impl FnOnce(Range<usize>)) -> Resumable<()> {
+        let mut remaining = len.min(*self.visited - self.before)..len;
+        let result = self.budget.scan(&mut remaining, cost, visit);
+        *self.visited = (*self.visited).max(self.before + remaining.start);
+        self.before += len;
+        result
+    }
+}
+
+/// Starts a job whose state is empty at first.
+#[expect(clippy::unnecessary_wraps, reason = "the signature of a job's start")]
+pub(crate) fn empty<State: Default>() -> Resumable<State> {
+    Ok(State::default())
+}
+
 /// A resumable computation, declared as a `static`. `Key` holds every input besides the rows; the final `State` is the result.
 pub(crate) struct Job<Key, State> {
     capacity: usize,
@@ -87,10 +123,21 @@ impl<Key: PartialEq + 'static, State: 'static> Job<Key, State> {
     /// Returns the cached result, or else starts or resumes the work. Both closures may run other jobs.
     pub fn run(
         &'static self,
-        (cache, key): (&Cache, Key),
+        at: (&Cache, Key),
         budget: &Budget,
         start: impl FnOnce() -> Resumable<State>,
         resume: impl FnOnce(&mut State) -> Resumable<()>,
+    ) -> Resumable<Rc<State>> {
+        self.scan(at, budget, start, |state, _| resume(state))
+    }
+
+    /// The same for work that consists of [`Passes`].
+    pub fn scan(
+        &'static self,
+        (cache, key): (&Cache, Key),
+        budget: &Budget,
+        start: impl FnOnce() -> Resumable<State>,
+        resume: impl FnOnce(&mut State, &mut Passes) -> Resumable<()>,
     ) -> Resumable<Rc<State>> {
         let job = core::ptr::from_ref(self).addr();
         let mut entry = if let Some(entry) = cache.take(job, &|other| other.downcast_ref() == Some(&key)) {
@@ -99,12 +146,12 @@ impl<Key: PartialEq + 'static, State: 'static> Job<Key, State> {
             budget.spend(0)?;
             let state = Rc::new(start()?);
             cache.evict(job, self.capacity);
-            Entry { job, key: Box::new(key), state, is_done: false, lease: Weak::new() }
+            Entry { job, key: Box::new(key), state, visited: 0, is_done: false, lease: Weak::new() }
         };
         // An unfinished state has not been shared.
         if let Some(state) = Rc::get_mut(&mut entry.state).and_then(<dyn Any>::downcast_mut).filter(|_| !entry.is_done)
         {
-            entry.is_done = resume(state).is_ok();
+            entry.is_done = resume(state, &mut Passes { budget, visited: &mut entry.visited, before: 0 }).is_ok();
         }
         cache.insert(entry, budget)?.downcast().map_err(|_| Pending)
     }
@@ -122,8 +169,8 @@ impl<Key: PartialEq + 'static, State: 'static> Job<Key, State> {
     }
 }
 
-/// The rows that a search has yet to visit, and the first match.
-pub(crate) type Search = (Range<usize>, Option<usize>);
+/// The first row that a search has found.
+pub(crate) type Search = Option<usize>;
 
 impl<Key: PartialEq + 'static> Job<Key, Search> {
     /// Finds the first of `len` rows that matches.
@@ -134,11 +181,11 @@ impl<Key: PartialEq + 'static> Job<Key, Search> {
         len: usize,
         matches: &dyn Fn(usize) -> bool,
     ) -> Resumable<Option<usize>> {
-        let resume = |(rows, found): &mut Search| {
-            let scanned = budget.scan(rows, 1, |mut rows| *found = rows.find(|row| matches(*row)));
+        let resume = |found: &mut Search, passes: &mut Passes| {
+            let scanned = passes.slice(len, 1, |mut rows| *found = rows.find(|row| matches(*row)));
             if found.is_some() { Ok(()) } else { scanned }
         };
-        Ok(self.run(at, budget, || Ok((0..len, None)), resume)?.1)
+        Ok(*self.scan(at, budget, empty, resume)?)
     }
 }
 
@@ -151,6 +198,8 @@ struct Entry {
     job: usize,
     key: Box<dyn Any>,
     state: Rc<dyn Any>,
+    /// See [`Passes`].
+    visited: usize,
     is_done: bool,
     lease: Weak<()>,
 }
@@ -181,5 +230,30 @@ impl Cache {
             count -= usize::from(is_evicted);
             !is_evicted
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::vec::Vec;
+
+    use super::{Budget, Cache, Job, empty};
+
+    #[test]
+    fn passes_visit_each_row_once_with_any_budget() {
+        static VISITS: Job<(), Vec<(usize, usize)>> = Job::with_cache_size(1);
+        let lengths = [3, 0, 1, 5];
+        let expected: Vec<_> =
+            (0..).zip(lengths).flat_map(|(pass, len)| (0..len).map(move |row| (pass, row))).collect();
+        for work in 1..20 {
+            let cache = Cache::default();
+            let attempt = |_| {
+                let visits = VISITS.scan((&cache, ()), &Budget::new(work), empty, |visits, passes| {
+                    (0..).zip(lengths).try_for_each(|(pass, len)| passes.each(len, 2, |row| visits.push((pass, row))))
+                });
+                visits.ok()
+            };
+            assert_eq!((0..=expected.len()).find_map(attempt).as_deref(), Some(&expected), "{work}");
+        }
     }
 }

@@ -143,6 +143,17 @@ pub fn quote(word: &[u8], line: &mut Vec<u8>) {
     line.push(b'"');
 }
 
+/// The line that redis-cli splits into these words.
+#[cfg(feature = "report")]
+pub(crate) fn line(words: impl IntoIterator<Item = impl AsRef<[u8]>>) -> alloc::string::String {
+    let mut line = Vec::new();
+    for word in words {
+        line.extend((!line.is_empty()).then_some(b' '));
+        quote(word.as_ref(), &mut line);
+    }
+    line.into_iter().map(char::from).collect()
+}
+
 fn unescaped(byte: u8) -> u8 {
     match byte {
         b'n' => b'\n',

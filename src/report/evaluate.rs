@@ -163,15 +163,13 @@ fn sections(scenario: &Scenario, issues: &[Issue], options: &Options, budget: &B
 }
 
 fn count_padded_keys(Scenario { rows, view, .. }: &Scenario, budget: &Budget) -> Resumable<u32> {
-    static PADDED: Job<(), (core::ops::Range<usize>, u32)> = Job::with_cache_size(1);
+    static PADDED: Job<(), u32> = Job::with_cache_size(1);
     if !matches!(view.panel, Panel::Load | Panel::Redis) {
         return Ok(0);
     }
-    let start = || Ok((0..rows.len(), 0));
-    let done = PADDED.run((rows.cache(), ()), budget, start, |(remaining, count)| {
-        budget.scan(remaining, 1, |range| *count += rows.count_padded(range))
-    })?;
-    Ok(done.1)
+    Ok(*PADDED.scan((rows.cache(), ()), budget, crate::cache::empty, |count, passes| {
+        passes.slice(rows.len(), 1, |range| *count += rows.count_padded(range))
+    })?)
 }
 
 /// Whether a panel other than Redis may name a slot: in a trace, or beside the only key and the null key.

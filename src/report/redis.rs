@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::{Placed, Placements, kind::TagOption, label};
 use crate::{
-    cache::{Budget, Job, Resumable, Search},
+    cache::{Budget, Job, Resumable, Search, empty},
     judge::{
         balance::{Balance, Loads, Subject, balance},
         keys::{NEVER_HOT, SMALL_LIST},
@@ -235,10 +235,7 @@ pub(super) fn report(
         same_master_only = count_same_master_only(table, current, &cluster, &owners, placements)?;
         example = placements.pinned().or(default_example_key(table, current, placements)?);
     }
-    let keys_ranked = |count: usize| -> Vec<Placed> {
-        let Some(placements) = placements else { return Vec::new() };
-        placements.ranked().keys().take(count).collect()
-    };
+    let keys_ranked = |count| placements.map_or_default(|all| all.ranked().keys().take(count).collect::<Vec<_>>());
     let (input_keys, heaviest) = (placements.map_or(0, |placements| placements.keys), keys_ranked(FIX_CANDIDATES));
     let has_weight = |(placements, key): (&Placements, &Placed)| placements.rows.weight(key.id as usize) != Weight::ONE;
     let is_untagged = !current.has_hash_tag;
@@ -254,15 +251,12 @@ pub(super) fn report(
         None => Some(placements?.get(row)?.key.into()),
     };
     let plan = what_if.as_ref().map(|what_if| &*what_if.plan);
+    let are_ids_tagged = table.tags_ids && (names.is_some() || redis.tags);
     let report = RedisReport {
         mode: table.mode(input_keys),
         recording: placements.map_or(Ok(None), |_| recording::report(scenario, (plan, rename), &owners, budget))?,
         input_keys,
-        keys_in_one_slot: if table.tags_ids && (names.is_some() || redis.tags) {
-            together_tagged
-        } else {
-            together_plain
-        },
+        keys_in_one_slot: if are_ids_tagged { together_tagged } else { together_plain },
         together_plain,
         keys_in_one_slot_with_tags: together_tagged,
         same_master_only,
@@ -276,9 +270,9 @@ pub(super) fn report(
         differences: difference::report(redis, &cluster, &by_strategy.key_lengths),
         masters: current.load.master_rows(&cluster, &owners),
         slots: placements.map_or_default(|_| current.load.busiest_slots(&owners, &key_of)),
-        tags: by_strategy.strategies(&current.load, &cluster, &owners, placements),
+        tags: by_strategy.strategies(&cluster, &owners, placements),
         slots_used: current.load.slots_used(),
-        hot_tags: by_strategy.hot_tags(&current.load, &owners),
+        hot_tags: by_strategy.literal_tags.rows(&owners, current.load.total),
         command: if *rename == Rename::Keep {
             let rows = placements.map_or(&*scenario.rows, |placements| placements.rows);
             let mut command = cached_command_report(redis, table, &cluster, &owners, command_example, rows, budget)?;
@@ -323,7 +317,7 @@ fn cached_command_report(
             && let Some(tagged) = keys_fixed_by_tag(table, key)
                 .or_else(|| crate::redis::tag::in_braces(&names.iter().map(Vec::as_slice).collect::<Vec<_>>()))
         {
-            report.set_missing_tagged_command(&command::mget(&tagged));
+            report.mended.get_or_insert_with(|| command::mget(&tagged));
         }
         Ok(report)
     };
@@ -345,14 +339,12 @@ fn count_same_master_only(
     owners: &Owners,
     placements: &Placements,
 ) -> Resumable<u32> {
-    static SAME_MASTER: Job<(KeyTable, Cluster), (Range<usize>, u32)> = Job::with_cache_size(2);
+    static SAME_MASTER: Job<(KeyTable, Cluster), u32> = Job::with_cache_size(2);
     let Placements { rows, budget, .. } = *placements;
     let is_same_master_only = |slots: &&[Slot]| !is_one_slot(slots) && owners.have_one_master(slots);
-    let resume = |(remaining, count): &mut (Range<usize>, u32)| {
-        budget.scan(remaining, 1, |range| *count += slots.slots_in(range).filter(is_same_master_only).count() as u32)
-    };
-    let at = (rows.cache(), (table.clone(), cluster.clone()));
-    Ok(SAME_MASTER.run(at, budget, || Ok((0..rows.len(), 0)), resume)?.1)
+    Ok(*SAME_MASTER.scan((rows.cache(), (table.clone(), cluster.clone())), budget, empty, |count, passes| {
+        passes.slice(rows.len(), 1, |rows| *count += slots.slots_in(rows).filter(is_same_master_only).count() as u32)
+    })?)
 }
 
 /// The example for the report's text if the user selected none: the heaviest input key whose Redis keys are split, or else the heaviest.

@@ -16,6 +16,11 @@ pub(super) const fn is_sampled(index: usize, count: usize, limit: usize) -> bool
     (index as u64 * limit as u64) % (count as u64) < limit as u64
 }
 
+/// At most `limit` evenly spaced items.
+pub(super) fn evenly(items: &[u32], limit: usize) -> Vec<u32> {
+    (0..items.len()).filter(|index| is_sampled(*index, items.len(), limit)).map(|index| items[index]).collect()
+}
+
 /// The `limit` first of the `heaviest_first` items, where those as heavy as the last are sampled from all of that weight.
 pub(super) fn heaviest(heaviest_first: &[u32], weight: impl Fn(u32) -> u64, limit: usize) -> Vec<u32> {
     let Some(least) = heaviest_first.get(limit).map(|item| weight(*item)) else { return heaviest_first.into() };

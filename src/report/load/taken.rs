@@ -1,10 +1,9 @@
 //! Finds the keys whose salt buckets already exist as other keys, as `order-1` does for `order`.
 
 use alloc::{collections::BTreeMap, rc::Rc};
-use core::ops::Range;
 
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Resumable, empty},
     report::counter::Counter,
     scenario::{Table, keyed::split_suffix},
 };
@@ -15,23 +14,20 @@ pub(in crate::report) struct TakenBuckets {
     pub by_row: BTreeMap<usize, u64>,
     /// The keys that end like a bucket, by the name before that. Keys are distinct, so a name's weight is the union of their bits.
     names: Counter,
-    unsplit: Range<usize>,
-    unmatched: Range<usize>,
 }
 
 impl TakenBuckets {
     pub fn of(keys: &Table, budget: &Budget) -> Resumable<Rc<Self>> {
         static TAKEN: Job<(), TakenBuckets> = Job::with_cache_size(1);
-        let start = || Ok(Self { unsplit: 0..keys.len(), unmatched: 0..keys.len(), ..Self::default() });
-        TAKEN.run((keys.cache(), ()), budget, start, |Self { by_row, names, unsplit, unmatched }| {
-            budget.scan(unsplit, 1, |rows| {
+        TAKEN.scan((keys.cache(), ()), budget, empty, |Self { by_row, names }, passes| {
+            passes.slice(keys.len(), 1, |rows| {
                 for (name, bucket) in rows.filter_map(|row| split_suffix(keys.cell(row, 0)?)) {
                     names.add(name, 1 << bucket);
                 }
             })?;
             if !names.groups.is_empty() {
                 let buckets_of = |row| Some((row, names.groups[names.find(keys.cell(row, 0)?)? as usize].weight));
-                budget.scan(unmatched, 1, |rows| by_row.extend(rows.filter_map(buckets_of)))?;
+                passes.slice(keys.len(), 1, |rows| by_row.extend(rows.filter_map(buckets_of)))?;
             }
             *names = Counter::default();
             Ok(())

@@ -1,11 +1,10 @@
 //! Finds the keys that a rename would give the same name.
 
 use alloc::{borrow::Cow, rc::Rc, vec::Vec};
-use core::ops::Range;
 
-use super::families::{COST_PER_KEY, key_at};
+use super::families::{COST_PER_KEY, each_key};
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Resumable, empty},
     report::counter::Counter,
     scenario::Table,
 };
@@ -15,7 +14,6 @@ type NewName<'a> = &'a dyn Fn(usize, &[u8]) -> Cow<[u8]>;
 
 #[derive(Default)]
 pub(super) struct Collisions {
-    remaining: Range<usize>,
     names: Counter,
     first_rows: Vec<usize>,
     /// The first row with a name, and a later one.
@@ -30,16 +28,12 @@ impl Collisions {
         budget: &Budget,
         new_name: NewName,
     ) -> Resumable<Rc<Self>> {
-        let start = || Ok(Self { remaining: 0..rows.len(), ..Self::default() });
-        job.run((rows.cache(), cache_key), budget, start, |Self { remaining, names, first_rows, pairs }| {
-            budget.scan(remaining, COST_PER_KEY, |range| {
-                for (row, key) in range.filter_map(|row| Some((row, key_at(rows, row)?))) {
-                    match first_rows.get(names.add(&new_name(row, &key), 0) as usize) {
-                        Some(first) => pairs.push([*first, row]),
-                        None => first_rows.push(row),
-                    }
-                }
-            })?;
+        job.scan((rows.cache(), cache_key), budget, empty, |Self { names, first_rows, pairs }, passes| {
+            let add = |row, key: &[u8]| match first_rows.get(names.add(&new_name(row, key), 0) as usize) {
+                Some(first) => pairs.push([*first, row]),
+                None => first_rows.push(row),
+            };
+            each_key(passes, rows, COST_PER_KEY, add)?;
             (*names, *first_rows) = Default::default();
             Ok(())
         })

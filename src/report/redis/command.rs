@@ -172,44 +172,22 @@ pub(super) fn report(
     owners: &Owners,
     example_keys: Option<Vec<Vec<u8>>>,
 ) -> CommandReport {
-    let text = redis.command.clone().or_else(|| example_keys.map(|keys| mget(&keys))).unwrap_or_default();
+    let text = redis.command.clone().or_else(|| example_keys.map(|keys| mget(&keys).into())).unwrap_or_default();
     let (mut report, commands) = simulate::run(redis, cluster, owners, &text, MAX_COMMANDS);
     let main_batch = main_batch(&commands, &report.rows);
     report.keys = main_batch.iter().flat_map(Parsed::key_bytes).map(|key| RedisKey::new(key, owners)).collect();
     report.is_combinable = fixes::is_combinable(main_batch);
-    mark_split_transactions(&commands, &mut report.rows);
-    // A fix replaces the whole text, so it must not drop lines that were skipped or could not be parsed.
-    let skipped_lines = report.more;
-    // Every evaluated line has a row, but only one that could be parsed has a command.
-    let is_every_row_parsed = commands.len() == report.rows.len();
-    let is_fully_parsed = skipped_lines == 0 && is_every_row_parsed;
-    if is_fully_parsed {
-        report.fixes = fixes::propose(&commands, redis.client, redis.server);
+    for command in batches(&commands).filter(|batch| batch.len() > 1 && fixes::spans_slots(batch)).flatten() {
+        report.rows[command.row].splits_transaction = true;
     }
-    // Only the fixes of the user's own commands are suggested in the panel, so only those are verified.
-    if !report.is_example {
-        report.fixes.retain(|fix| runs(fix, redis, cluster, owners));
-        // The new keys need not be on the selected master.
-        if report.node.is_some() {
-            for fix in &mut report.fixes {
-                fix.edit("redis.node", "");
-            }
-        }
+    // A fix replaces the whole text, so it must not drop lines that were skipped or could not be parsed.
+    if report.more == 0 && commands.len() == report.rows.len() {
+        // Only the fixes of the user's own commands are suggested in the panel, so only those are verified.
+        let verify = |fix| if report.is_example { Some(fix) } else { verified(fix, redis, cluster, owners) };
+        report.fixes = fixes::propose(&commands, redis.client, redis.server).into_iter().filter_map(verify).collect();
     }
     report.mended = commands_with_hash_tags(&report.fixes);
     report
-}
-
-/// Marks every command of a transaction whose keys are in several slots.
-fn mark_split_transactions(commands: &[Parsed], rows: &mut [CommandRow]) {
-    for batch in batches(commands) {
-        let is_transaction = batch.len() > 1;
-        if is_transaction && fixes::spans_slots(batch) {
-            for command in batch {
-                rows[command.row].splits_transaction = true;
-            }
-        }
-    }
 }
 
 /// The command text of the fix that adds hash tags, if there is one.
@@ -229,7 +207,7 @@ fn main_batch<'a>(commands: &'a [Parsed], rows: &[CommandRow]) -> &'a [Parsed] {
 }
 
 /// Evaluates a fix like the user's own commands: the server and the client library must accept all of it, with each batch in one slot.
-fn runs(fix: &Fix, redis: &Redis, cluster: &Cluster, owners: &Owners) -> bool {
+fn verified(mut fix: Fix, redis: &Redis, cluster: &Cluster, owners: &Owners) -> Option<Fix> {
     let text = fix.value(COMMAND_FIELD).unwrap_or_default();
     let routed = Redis { node: None, ..redis.clone() };
     // Splitting can give more than `MAX_COMMANDS` lines.
@@ -239,7 +217,11 @@ fn runs(fix: &Fix, redis: &Redis, cluster: &Cluster, owners: &Owners) -> bool {
             && row.undeclared.is_none()
             && !matches!(row.outcome, ClientOutcome::Refused | ClientOutcome::Passed)
     };
-    report.rows.iter().all(succeeds) && !batches(&commands).any(fixes::spans_slots)
+    // The new keys need not be on the selected master.
+    if redis.node.is_some_and(|node| usize::from(node) < cluster.masters.len()) {
+        fix.edit("redis.node", "");
+    }
+    (report.rows.iter().all(succeeds) && !batches(&commands).any(fixes::spans_slots)).then_some(fix)
 }
 
 impl CommandReport {
@@ -249,10 +231,7 @@ impl CommandReport {
         let Some((fix, text)) = fix.zip(redis.command.as_ref()) else { return };
         let (_, commands) = simulate::run(redis, cluster, owners, text, MAX_COMMANDS);
         let spelled = fixes::with_names(&commands, &|key| rename.apply(key).into());
-        if let Some(mut spelled) = spelled.filter(|spelled| runs(spelled, redis, cluster, owners)) {
-            if self.node.is_some() {
-                spelled.edit("redis.node", "");
-            }
+        if let Some(spelled) = spelled.and_then(|spelled| verified(spelled, redis, cluster, owners)) {
             *fix = Fix { rank: fix.rank, ..spelled };
         }
     }
@@ -267,11 +246,6 @@ impl CommandReport {
     pub(crate) fn has_several_slots(&self) -> bool {
         let mut slots = self.rows.iter().filter(|row| !row.lookup).flat_map(|row| &row.slots);
         slots.next().is_some_and(|first| slots.any(|slot| slot != first))
-    }
-
-    /// Sets the commands with hash tags, [`mended`](Self::mended), unless a fix has already provided them.
-    pub(super) fn set_missing_tagged_command(&mut self, command: &[u8]) {
-        self.mended.get_or_insert_with(|| String::from_utf8_lossy(command).into_owned());
     }
 
     /// Whether the user typed commands.
@@ -343,11 +317,6 @@ impl CommandRow {
 }
 
 /// An `MGET` of the keys, quoted for redis-cli where needed.
-pub(super) fn mget(keys: &[Vec<u8>]) -> Vec<u8> {
-    let mut out = Vec::from(b"MGET");
-    for key in keys {
-        out.push(b' ');
-        typed::quote(key, &mut out);
-    }
-    out
+pub(super) fn mget(keys: &[Vec<u8>]) -> String {
+    typed::line([&b"MGET".to_vec()].into_iter().chain(keys))
 }

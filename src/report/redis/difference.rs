@@ -42,10 +42,7 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, lengths: &Counter) -> Vec
         [&redis.pattern_a, &redis.pattern_b].map(|pattern| pattern.split_once(PLACEHOLDER).unwrap_or_default());
     // `<` starts another placeholder, and braces can form a hash tag.
     let is_suffix_literal = !suffix_a.contains(['<', '{', '}']);
-    let adds_hash_tags = redis.tags;
-    let is_xor_constant =
-        !adds_hash_tags && redis.more_patterns.is_empty() && suffix_a == suffix_b && is_suffix_literal;
-    if !is_xor_constant {
+    if redis.tags || !redis.more_patterns.is_empty() || suffix_a != suffix_b || !is_suffix_literal {
         return Vec::new();
     }
     let row = |index: u32| {
@@ -54,9 +51,7 @@ pub(super) fn report(redis: &Redis, cluster: &Cluster, lengths: &Counter) -> Vec
         let bytes_after_prefix = bytes.saturating_add(suffix_a.len() as u32);
         // `None` if only one of the prefixes has a hash tag.
         let xor = slot_difference(prefix_a.as_bytes(), prefix_b.as_bytes(), bytes_after_prefix)?;
-        let slots_on_same_master = slots_kept(cluster, xor);
-        let same_master_share = f64::from(slots_on_same_master) / f64::from(SLOTS);
-        Some(DifferenceRow { bytes, keys, xor, kept: same_master_share })
+        Some(DifferenceRow { bytes, keys, xor, kept: f64::from(slots_kept(cluster, xor)) / f64::from(SLOTS) })
     };
     lengths.heaviest(MAX_LENGTHS, 1).into_iter().filter_map(row).collect()
 }

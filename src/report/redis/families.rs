@@ -11,7 +11,7 @@ use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 use core::ops::Range;
 
 use crate::{
-    cache::Budget,
+    cache::{Budget, Passes, Resumable},
     key,
     order::tree_of,
     scenario::{Table, Weight, tagging::BareKey},
@@ -50,6 +50,16 @@ const fn is_placeholder(byte: u8) -> bool {
 
 pub(super) fn key_at(rows: &Table, row: usize) -> Option<Cow<'_, [u8]>> {
     rows.cell(row, 0).map(key::text)
+}
+
+/// A pass over the keys that are not null, with their rows.
+pub(super) fn each_key(
+    passes: &mut Passes,
+    rows: &Table,
+    cost: usize,
+    mut visit: impl FnMut(usize, &[u8]),
+) -> Resumable<()> {
+    passes.each(rows.len(), cost, |row| key_at(rows, row).map_or((), |key| visit(row, &key)))
 }
 
 /// The parts of a key between its colons and slashes, or else between its strongest punctuation.

@@ -8,11 +8,11 @@ use core::{
 };
 
 use super::{
-    families::{key_at, whole_parts},
+    families::{each_key, whole_parts},
     reading,
 };
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Passes, Resumable},
     judge::keys::SMALL_LIST,
     redis::{hashed_range, slot},
     report::counter::Counter,
@@ -22,6 +22,7 @@ use crate::{
 /// Reading a row takes about as long as hashing this many keys.
 const COST_PER_ROW: usize = 4;
 
+#[derive(Default)]
 pub(crate) struct Ids {
     settings: IdSettings,
     /// The text before and after the id in each pattern.
@@ -34,7 +35,7 @@ pub(crate) struct Ids {
 }
 
 /// What decides the ids and their names, besides the keys.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 struct IdSettings {
     patterns: Vec<String>,
     typed_lines: Vec<u8>,
@@ -137,9 +138,6 @@ pub(super) struct Names {
 /// The passes over the input keys.
 struct Progress {
     is_id: Vec<bool>,
-    unlisted: Range<usize>,
-    uncompared: Range<usize>,
-    unnamed: Range<usize>,
     /// The Redis keys that are also an id's name.
     repeated: BTreeMap<Vec<u8>, Weight>,
     names: Rc<Names>,
@@ -157,8 +155,9 @@ impl Names {
         }
         let settings = IdSettings { patterns, typed_lines: scenario.redis.typed_lines.clone() };
         let start = || Ok(Progress::start(reading::ids(scenario, budget)?, settings.clone()));
-        let resume = |progress: &mut Option<Progress>| progress.as_mut().map_or(Ok(()), |one| one.resume(rows, budget));
-        let done = NAMES.run((rows.cache(), settings.clone()), budget, start, resume)?;
+        let done = NAMES.scan((rows.cache(), settings.clone()), budget, start, |progress, passes| {
+            progress.as_mut().map_or(Ok(()), |progress| progress.resume(rows, passes))
+        })?;
         Ok(Option::as_ref(&done).map(|progress| Rc::clone(&progress.names)))
     }
 
@@ -184,71 +183,54 @@ impl Names {
 
 impl Progress {
     fn start(is_id: Vec<bool>, settings: IdSettings) -> Option<Self> {
-        let (all, count) = (0..is_id.len(), is_id.iter().filter(|is_id| **is_id).count());
-        let fits = count * settings.patterns.len() + (all.len() - count) <= MAX_TAGGED_KEYS;
+        let count = is_id.iter().filter(|is_id| **is_id).count();
+        let fits = count * settings.patterns.len() + (is_id.len() - count) <= MAX_TAGGED_KEYS;
         let affixes = settings.patterns.iter().filter_map(|pattern| pattern.split_once(PLACEHOLDER));
         let affixes = affixes.map(|(prefix, suffix)| [prefix.into(), suffix.into()]).collect();
         let names = (count > 0 && fits).then(|| Names {
-            ids: Arc::new(Ids {
-                settings,
-                affixes,
-                listed: Counter::with_capacity(count),
-                recent: AtomicU32::new(0),
-                unrelated: Counter::default(),
-            }),
+            ids: Arc::new(Ids { settings, affixes, listed: Counter::with_capacity(count), ..Ids::default() }),
             all: Rc::new(Table::new([""])),
             others: Rc::new(Table::new([""])),
             input_rows: Vec::new(),
             split_ids: [0; 2],
             tagged_inputs: 0,
         })?;
-        let (unlisted, uncompared, unnamed) = (all.clone(), all.clone(), all);
-        Some(Self { is_id, unlisted, uncompared, unnamed, repeated: BTreeMap::new(), names: Rc::new(names) })
+        Some(Self { is_id, repeated: BTreeMap::new(), names: Rc::new(names) })
     }
 
-    fn resume(&mut self, rows: &Table, budget: &Budget) -> Resumable<()> {
-        let Self { is_id, unlisted, uncompared, unnamed, repeated, names } = self;
+    fn resume(&mut self, rows: &Table, passes: &mut Passes) -> Resumable<()> {
+        let Self { is_id, repeated, names } = self;
         // Nothing is shared until the job is done.
         let Some(names) = Rc::get_mut(names) else { return Ok(()) };
-        let keys = |range: Range<usize>| range.filter_map(|row| Some((row, key_at(rows, row)?)));
-        if let Some(ids) = Arc::get_mut(&mut names.ids) {
-            budget.scan(unlisted, 1, |range| {
-                for (_, id) in keys(range).filter(|(row, _)| is_id[*row]) {
-                    ids.listed.add(&id, 0);
-                }
-            })?;
-            budget.scan(uncompared, COST_PER_ROW, |range| {
-                for (row, key) in keys(range).filter(|(row, _)| !is_id[*row]) {
-                    if ids.in_pattern(&key).is_some() {
-                        repeated.insert(key.into(), rows.weight(row));
-                    } else if ids.as_part(&key).is_none() {
-                        ids.unrelated.add(first_part(&key), 0);
-                    }
-                }
-            })?;
-        }
+        let Some(ids) = Arc::get_mut(&mut names.ids) else { return Ok(()) };
+        each_key(passes, rows, 1, |row, key| _ = is_id[row].then(|| ids.listed.add(key, 0)))?;
+        each_key(passes, rows, COST_PER_ROW, |row, key| {
+            if !is_id[row] && ids.in_pattern(key).is_some() {
+                repeated.insert(key.into(), rows.weight(row));
+            } else if !is_id[row] && ids.as_part(key).is_none() {
+                ids.unrelated.add(first_part(key), 0);
+            }
+        })?;
         let (ids, mut buffer) = (Arc::clone(&names.ids), Vec::new());
         let is_plain = |pattern: &String| pattern.matches(PLACEHOLDER).count() == 1 && !has_brace(pattern.as_bytes());
         let has_plain_patterns = ids.settings.patterns.iter().all(is_plain);
-        budget.scan(unnamed, COST_PER_ROW, |range| {
-            for (row, key) in keys(range) {
-                let (weight, first) = (rows.weight(row), names.all.len());
-                // Each name of such an id has it in one place, and that would be its tag.
-                let is_plain = has_plain_patterns && is_id[row] && !key.is_empty() && !has_brace(&key);
-                if is_id[row] {
-                    let count = ids.settings.patterns.len() as u64;
-                    let is_split = ids.is_split(&key, false, &mut buffer, |index, name| {
-                        let part = Weight::from_thousandths((weight.thousandths() + index) / count);
-                        names.push(name, row, part.plus(repeated.get(name).copied().unwrap_or_default()), is_plain);
-                    });
-                    names.split_ids[0] += u32::from(is_split);
-                    names.split_ids[1] += u32::from(!is_plain && ids.is_split(&key, true, &mut buffer, |_, _| {}));
-                } else if !repeated.contains_key(&*key) {
-                    names.push(&key, row, weight, false);
-                }
-                let mut added = (first..names.all.len()).filter_map(|row| names.all.cell(row, 0));
-                names.tagged_inputs += u32::from(!is_plain && added.any(|name| hashed_range(name).start > 0));
+        each_key(passes, rows, COST_PER_ROW, |row, key| {
+            let (weight, first) = (rows.weight(row), names.all.len());
+            // Each name of such an id has it in one place, and that would be its tag.
+            let is_plain = has_plain_patterns && is_id[row] && !key.is_empty() && !has_brace(key);
+            if is_id[row] {
+                let count = ids.settings.patterns.len() as u64;
+                let is_split = ids.is_split(key, false, &mut buffer, |index, name| {
+                    let part = Weight::from_thousandths((weight.thousandths() + index) / count);
+                    names.push(name, row, part.plus(repeated.get(name).copied().unwrap_or_default()), is_plain);
+                });
+                names.split_ids[0] += u32::from(is_split);
+                names.split_ids[1] += u32::from(!is_plain && ids.is_split(key, true, &mut buffer, |_, _| {}));
+            } else if !repeated.contains_key(key) {
+                names.push(key, row, weight, false);
             }
+            let mut added = (first..names.all.len()).filter_map(|row| names.all.cell(row, 0));
+            names.tagged_inputs += u32::from(!is_plain && added.any(|name| hashed_range(name).start > 0));
         })
     }
 }

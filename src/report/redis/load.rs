@@ -113,14 +113,12 @@ impl Load {
         self.input_keys_in_one_slot += u32::from(is_one_slot(slots));
         for &slot in slots {
             self.total = self.total.saturating_add(weight);
-            if let Some(totals) = self.by_slot.get_mut(usize::from(slot.get())) {
-                if totals.keys == 0 || weight > totals.heaviest_weight {
-                    totals.heaviest_row = row;
-                    totals.heaviest_weight = weight;
-                }
-                totals.keys += 1;
-                totals.weight = totals.weight.saturating_add(weight);
+            let totals = &mut self.by_slot[usize::from(slot.get())];
+            if totals.keys == 0 || weight > totals.heaviest_weight {
+                (totals.heaviest_row, totals.heaviest_weight) = (row, weight);
             }
+            totals.keys += 1;
+            totals.weight = totals.weight.saturating_add(weight);
         }
     }
 

@@ -11,7 +11,7 @@ use core::ops::Range;
 
 use super::families::{COST_PER_KEY, Plan, Profile, are_grouped_by_id, inner_ids, is_time, key_at, series_of};
 use crate::{
-    cache::{Budget, Job, Resumable, Search},
+    cache::{Budget, Job, Resumable, Search, empty},
     judge::keys::SMALL_LIST,
     order::tree_of,
     scenario::{Scenario, Table, rows},
@@ -137,8 +137,8 @@ fn has_mostly_ids(list: &Table, budget: &Budget) -> Resumable<bool> {
     })
 }
 
-/// The rows that remain, and the numbers of keys so far that fail and pass a test.
-type Count = Job<(), (Range<usize>, [usize; 2])>;
+/// The numbers of keys so far that fail and pass a test.
+type Count = Job<(), [usize; 2]>;
 
 /// `test` makes the test, which a finished job does not need.
 fn is_true_of_most<Test: Fn(&[u8]) -> bool>(
@@ -147,16 +147,13 @@ fn is_true_of_most<Test: Fn(&[u8]) -> bool>(
     budget: &Budget,
     test: &dyn Fn() -> Test,
 ) -> Resumable<bool> {
-    let resume = |(remaining, counts): &mut (Range<usize>, [usize; 2])| {
-        let passes = test();
-        budget.scan(remaining, COST_PER_KEY, |range| {
-            for row in range {
-                if counts.iter().any(|count| 2 * count > list.len()) {
-                    break;
-                }
-                counts[usize::from(key_at(list, row).is_some_and(|key| passes(&key)))] += 1;
+    let counts = job.scan((list.cache(), ()), budget, empty, |counts, passes| {
+        let test = test();
+        passes.each(list.len(), COST_PER_KEY, |row| {
+            if counts.iter().all(|count| 2 * count <= list.len()) {
+                counts[usize::from(key_at(list, row).is_some_and(|key| test(&key)))] += 1;
             }
         })
-    };
-    Ok(2 * job.run((list.cache(), ()), budget, || Ok((0..list.len(), [0; 2])), resume)?.1[1] > list.len())
+    })?;
+    Ok(2 * counts[1] > list.len())
 }

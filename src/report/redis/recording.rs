@@ -1,7 +1,7 @@
 //! Whether the commands of a recording would run on a cluster, under the keys' new names.
 
 use alloc::{collections::BTreeMap, string::String, sync::Arc, vec::Vec};
-use core::{cmp::Reverse, ops::Range};
+use core::cmp::Reverse;
 
 use serde::Serialize;
 
@@ -10,7 +10,7 @@ use super::{
     families::{COST_PER_KEY, Plan},
 };
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Passes, Resumable, empty},
     judge::keys,
     order::OrderBy,
     redis::{
@@ -58,10 +58,8 @@ pub struct ObstacleRow {
 
 #[derive(Default)]
 struct Progress {
-    keys: Range<usize>,
     places: Places,
     families: Vec<Option<u16>>,
-    units: Range<usize>,
     /// By kind, command and families.
     counts: BTreeMap<(ObstacleKind, String, Vec<u16>), u32>,
 }
@@ -77,30 +75,25 @@ pub(super) fn report(
     static REPLAY: Job<Inputs, Progress> = Job::with_cache_size(2);
     let (redis, family_of) = (&scenario.redis, |key: &[u8]| plan?.family_of(key));
     let Some(recording) = &redis.tagging.recording else { return Ok(None) };
-    let start =
-        || Ok(Progress { keys: 0..recording.keys.len(), units: 0..recording.units.len(), ..Progress::default() });
-    let resume = |Progress { keys, places, families, units, counts }: &mut Progress| {
-        budget.scan(keys, 2 * COST_PER_KEY, |range| {
-            for key in &recording.keys[range] {
-                let name = rename.apply(key);
-                places.slots.push(slot(&name).get());
-                places.masters.push(owners.of(slot(&name)));
-                places.is_renamed.push(name != *key);
-                families.push(family_of(key));
-            }
+    let resume = |Progress { places, families, counts }: &mut Progress, passes: &mut Passes| {
+        passes.each(recording.keys.len(), 2 * COST_PER_KEY, |at| {
+            let (key, name) = (&recording.keys[at], rename.apply(&recording.keys[at]));
+            places.slots.push(slot(&name).get());
+            places.masters.push(owners.of(slot(&name)));
+            places.is_renamed.push(name != *key);
+            families.push(family_of(key));
         })?;
-        budget.scan(units, 1, |range| {
-            for unit in &recording.units[range] {
-                let Some(kind) = unit.obstacle(places, redis.client) else { continue };
-                let mut used: Vec<_> = unit.keys.iter().filter_map(|key| families[*key as usize]).collect();
-                used.sort_unstable();
-                used.dedup();
-                *counts.entry((kind, unit.command.clone(), used)).or_default() += unit.count;
-            }
+        passes.each(recording.units.len(), 1, |at| {
+            let unit = &recording.units[at];
+            let Some(kind) = unit.obstacle(places, redis.client) else { return };
+            let mut used: Vec<_> = unit.keys.iter().filter_map(|key| families[*key as usize]).collect();
+            used.sort_unstable();
+            used.dedup();
+            *counts.entry((kind, unit.command.clone(), used)).or_default() += unit.count;
         })
     };
     let inputs = (Arc::clone(recording), rename.clone(), plan.is_some(), redis.cluster(), redis.client);
-    let Progress { places, counts, .. } = &*REPLAY.run((scenario.rows.cache(), inputs), budget, start, resume)?;
+    let Progress { places, counts, .. } = &*REPLAY.scan((scenario.rows.cache(), inputs), budget, empty, resume)?;
     let row = |kind, command: &str, families: &[u16], count| {
         let patterns = plan.iter().flat_map(|plan| families.iter().map(|family| rename.pattern(plan, *family)));
         let patterns = patterns.map(|pattern| label(pattern.as_bytes())).collect();

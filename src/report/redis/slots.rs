@@ -6,14 +6,14 @@
 use alloc::{borrow::Cow, rc::Rc, string::String, vec, vec::Vec};
 use core::ops::Range;
 
-use super::{HotTag, Owners, Placements, TagRow, load::Load, table::TOPIC_B_PATTERN, tags::Tags};
+use super::{Owners, Placements, TagRow, load::Load, table::TOPIC_B_PATTERN, tags::Tags};
 use crate::{
     bulk,
     cache::{Budget, Job, Resumable},
     hash::crc16,
     key,
     redis::{Slot, cluster::Cluster, hashed_range},
-    report::{counter::Counter, kind::TagOption, label, share},
+    report::{counter::Counter, kind::TagOption, label},
     scenario::{Redis, Table},
 };
 
@@ -29,8 +29,6 @@ const CONSTANT_TAG: &str = "app";
 pub(super) struct SlotsByStrategy {
     /// Whether there is only one pattern, as for literal keys. There are then no related keys, so only `no_tag` is computed.
     is_literal: bool,
-    /// The row at which a paused job resumes.
-    rows_done: usize,
     pub no_tag: SlotTable,
     pub whole_key: SlotTable,
     /// Only the load is kept, since the user cannot select this strategy.
@@ -69,17 +67,14 @@ impl SlotsByStrategy {
         static SLOTS: Job<Vec<String>, SlotsByStrategy> = Job::with_cache_size(1);
         let start = || Ok(if redis.patterns().count() == 1 { Self::literal() } else { Self::default() });
         let patterns = redis.patterns().map(String::from).collect();
-        SLOTS.run((rows.cache(), patterns), budget, start, |slots| {
-            let cost_per_row = redis.patterns().count() + 1;
-            let mut remaining = slots.rows_done..rows.len();
-            budget.scan(&mut remaining, cost_per_row, |range| slots.add_rows(redis, rows, range))?;
+        SLOTS.scan((rows.cache(), patterns), budget, start, |slots, passes| {
+            passes.slice(rows.len(), redis.patterns().count() + 1, |range| slots.add_rows(redis, rows, range))?;
             slots.literal_tags.finish();
             Ok(())
         })
     }
 
     fn add_rows(&mut self, redis: &Redis, rows: &Table, Range { start, end }: Range<usize>) {
-        self.rows_done = end;
         for first in (start..end).step_by(BATCH_ROWS) {
             let batch: Vec<_> = (first..end).take(BATCH_ROWS).filter_map(|row| InputRow::new(rows, row)).collect();
             if self.is_literal {
@@ -110,72 +105,42 @@ impl SlotsByStrategy {
 
     /// Adds some rows to the load of every hash tag strategy.
     fn add_batch(&mut self, redis: &Redis, batch: &[InputRow]) {
-        let untagged_slots = self.no_tag.add(redis, batch, false);
-        let mut slots = untagged_slots.to_vec();
+        let mut slots = self.no_tag.add(redis, batch, false).to_vec();
         for (input, related_slots) in batch.iter().zip(slots.chunks_exact_mut(redis.patterns().count())) {
             // All related keys get the same tag, from topic A's key. If Redis would ignore it, they keep their untagged slots.
             if let Some(tag_slot) = slot_of_first_segment(&input.a) {
                 related_slots.fill(tag_slot);
             }
             self.key_part.add(related_slots, input.row, input.weight);
-        }
-        self.whole_key.add(redis, batch, true);
-        for input in batch {
-            self.offer_example_segment(&input.a);
+            if self.example_segment.is_empty() && first_segment(&input.a).len() < input.a.len() {
+                self.example_segment = label(first_segment(&input.a));
+            }
             self.key_lengths.add(&(input.a.len() as u32).to_le_bytes(), 1);
         }
-    }
-
-    fn offer_example_segment(&mut self, input_key: &[u8]) {
-        if self.example_segment.is_empty() {
-            let segment = first_segment(input_key);
-            if segment.len() < input_key.len() {
-                self.example_segment = label(segment);
-            }
-        }
+        self.whole_key.add(redis, batch, true);
     }
 
     pub fn table(&self, is_tagged: bool) -> &SlotTable {
         if is_tagged { &self.whole_key } else { &self.no_tag }
     }
 
-    /// The heaviest hash tags of literal keys.
-    pub fn hot_tags(&self, current: &Load, owners: &Owners) -> Vec<HotTag> {
-        self.literal_tags.rows(owners, current.total)
-    }
-
-    /// The effect of each hash tag strategy; empty for literal keys. `current` is the load under the user's setting.
-    pub fn strategies(
-        &self,
-        current: &Load,
-        cluster: &Cluster,
-        owners: &Owners,
-        placements: Option<&Placements>,
-    ) -> Vec<TagRow> {
+    /// The effect of each hash tag strategy; empty for literal keys.
+    pub fn strategies(&self, cluster: &Cluster, owners: &Owners, placements: Option<&Placements>) -> Vec<TagRow> {
         if self.is_literal {
             return Vec::new();
         }
         let first_key = placements.and_then(Placements::first_in_input).map_or_default(|key| label(key.key));
-        let input_keys = placements.map_or(0, |placements| placements.keys);
+        // One tag for all keys makes them one key with all the traffic.
+        let (mut constant, together) = (Load::default(), placements.map_or(0, |placements| placements.keys));
+        if together > 0 {
+            constant.add(&[slot_of_hashed(CONSTANT_TAG.as_bytes())], 0, self.no_tag.load.total);
+        }
         vec![
             self.no_tag.load.tag_row(TagOption::NoTag, String::new(), cluster, owners),
             self.whole_key.load.tag_row(TagOption::WholeKey, first_key, cluster, owners),
             self.key_part.tag_row(TagOption::KeyPart, self.example_segment.clone(), cluster, owners),
-            self.constant_tag_row(input_keys, current.total, owners),
+            TagRow { together, ..constant.tag_row(TagOption::Constant, CONSTANT_TAG.into(), cluster, owners) },
         ]
-    }
-
-    /// The effect of one hash tag for all keys. It puts all related keys, and all traffic, in one slot.
-    fn constant_tag_row(&self, input_keys: u32, total_weight: u64, owners: &Owners) -> TagRow {
-        let has_master = owners.of(slot_of_hashed(CONSTANT_TAG.as_bytes())).is_some();
-        TagRow {
-            id: TagOption::Constant,
-            example: CONSTANT_TAG.into(),
-            together: input_keys,
-            slots: u32::from(self.no_tag.load.slots_used() > 0),
-            busiest_slot: share(total_weight, total_weight),
-            busiest_master: share(if has_master { total_weight } else { 0 }, total_weight),
-        }
     }
 }
 

@@ -351,10 +351,7 @@ impl WhatIf {
 
     /// Whether the key in a row has a listed id.
     fn has_id(&self, row: u32) -> bool {
-        self.names
-            .as_ref()
-            .zip(key_at(&self.keys, row as usize))
-            .is_some_and(|(names, key)| names.ids.find(&key).is_some())
+        self.names.as_ref().and_then(|names| names.ids.find(&key_at(&self.keys, row as usize)?)).is_some()
     }
 
     /// The id of the input key that has the key in a row.
@@ -378,7 +375,8 @@ impl WhatIf {
         let picked = scenario.redis.tagging.part;
         let part = picked.unwrap_or(preselected);
         let pinned_key = pinned.and_then(|row| key_at(rows, row as usize));
-        let blocks = Blocks { what_if: self, rows, owners };
+        let example = pinned_key.as_deref().or(plan.example());
+        let blocks = Blocks { what_if: self, owners };
         let mut blocks =
             if self.is_small { blocks.of_small_list(scenario) } else { blocks.of_large_list(scenario, pinned) };
         let reader_key = scenario.yours.as_ref().and_then(|key| self.reader_key(key, &blocks));
@@ -402,10 +400,7 @@ impl WhatIf {
             is_on: self.is_on,
             part: part.id(),
             preselected: preselected.id(),
-            parts: pinned_key
-                .as_deref()
-                .or(plan.example())
-                .map_or_default(|key| key_parts::split(key, &self.rename, [part, preselected])),
+            parts: example.map_or_default(|key| key_parts::split(key, &self.rename, [part, preselected])),
             renamed: renamed.changed,
             renames_unlisted,
             without_part: groups.without_part,
@@ -451,12 +446,8 @@ impl WhatIf {
         let mut members = Vec::new();
         for ((&id, key), mut own) in ids.iter().zip(&keys).zip(split) {
             own.retain(|segment| !common.contains(segment));
-            members.push(GroupMember {
-                id: self.input_row(id),
-                label: label(&own.join(&b':')),
-                slot: slot(&self.rename.apply(key)).get(),
-                slot_today: slot(key).get(),
-            });
+            let [slot, slot_today] = [&self.rename.apply(key), key].map(|name| slot(name).get());
+            members.push(GroupMember { id: self.input_row(id), label: label(&own.join(&b':')), slot, slot_today });
         }
         members
     }

@@ -1,6 +1,6 @@
 //! How the page relates a command to the key list. The headline is about the command, so unlisted keys replace the list's in the chart.
 
-use alloc::{string::String, vec::Vec};
+use alloc::string::String;
 
 use super::{Rename, families::key_at, ids::Names};
 use crate::{
@@ -38,12 +38,8 @@ impl Report {
         if !is_unrelated || !redis.is_small() || redis.slots_used < 2 || redis.command.is_typed() {
             return None;
         }
-        let mut text = Vec::from("MULTI\nMGET");
-        for key in (0..scenario.rows.len()).filter_map(|row| key_at(&scenario.rows, row)) {
-            text.push(b' ');
-            typed::quote(&key, &mut text);
-        }
-        Some(String::from_utf8_lossy(&text).into_owned() + "\nEXEC")
+        let keys = (0..scenario.rows.len()).filter_map(|row| key_at(&scenario.rows, row));
+        Some(["MULTI\nMGET ", &typed::line(keys), "\nEXEC"].concat())
     }
 
     /// The user's commands without their hash tags; `None` unless tags put their keys in one slot.
@@ -51,6 +47,6 @@ impl Report {
         let command = &self.redis.command;
         let is_tagged = !command.spans_slots() && command.keys.iter().any(|key| !key.before.is_empty());
         let text = Rename::Untag.in_commands(redis.command.as_ref().filter(|_| is_tagged)?, redis.server);
-        Some(String::from_utf8_lossy(&text).lines().map(str::trim_end).collect::<Vec<_>>().join("\n"))
+        Some(String::from_utf8_lossy(&text).into())
     }
 }

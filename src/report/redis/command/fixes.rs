@@ -74,16 +74,7 @@ pub(super) fn spans_slots(batch: &[Parsed]) -> bool {
 
 /// A fix that replaces the command text with `commands`, one per line and quoted for redis-cli.
 fn rewrite_fix(kind: FixKind, risks: &[Risk], commands: &[Words]) -> Fix {
-    let mut text = Vec::new();
-    for words in commands {
-        for (position, word) in words.iter().enumerate() {
-            if !text.is_empty() {
-                text.push(if position == 0 { b'\n' } else { b' ' });
-            }
-            typed::quote(word, &mut text);
-        }
-    }
-    let command = String::from_utf8_lossy(&text).into_owned();
+    let command = commands.iter().map(typed::line).collect::<Vec<_>>().join("\n");
     let mut fix = Fix::new(kind, Target::CrossSlot).with_risks(risks);
     fix.add_risks(commands.iter().flatten().any(|word| word == redact::PLACEHOLDER).then_some(Risk::OmittedValues));
     fix.edit(COMMAND_FIELD, &command);
@@ -111,8 +102,7 @@ const SCRIPT_HEADER_WORDS: u32 = 3;
 ///
 /// A key gets the same new name in every command.
 fn hash_tag_fix(kind: FixKind, typed_commands: &[Parsed]) -> Option<Fix> {
-    let mut renames = Renames::new();
-    let mut every_batch_keeps_a_name = true;
+    let (mut renames, mut every_batch_keeps_a_name) = (Renames::new(), true);
     for batch in batches(typed_commands).filter(|batch| spans_slots(batch)) {
         let tagged = tag_keys(batch)?;
         every_batch_keeps_a_name &= tagged.keeps_a_name;
@@ -130,23 +120,18 @@ pub(super) fn with_names(typed_commands: &[Parsed], name: &dyn Fn(&[u8]) -> Vec<
     rename_fix(FixKind::HashTags, typed_commands, &renames, batches(typed_commands).all(keeps_a_name))
 }
 
-fn rename_fix(
-    kind: FixKind,
-    typed_commands: &[Parsed],
-    renames: &Renames,
-    every_batch_keeps_a_name: bool,
-) -> Option<Fix> {
+/// `keeps_names` says whether a key of every batch keeps its name.
+fn rename_fix(kind: FixKind, typed_commands: &[Parsed], renames: &Renames, keeps_names: bool) -> Option<Fix> {
     let commands: Vec<Words> =
         typed_commands.iter().map(|command| rename_keys(command, renames)).collect::<Option<_>>()?;
     // Both risks warn that keys must be renamed: `KeptKey` all but one, and `RenamedKeys` all.
-    let rename_risk = if every_batch_keeps_a_name { Risk::KeptKey } else { Risk::RenamedKeys };
+    let rename_risk = if keeps_names { Risk::KeptKey } else { Risk::RenamedKeys };
     let mut fix = rewrite_fix(kind, &[rename_risk, Risk::OneSlot], &commands);
     let renames_value = typed_commands.iter().zip(&commands).any(|(old, new)| {
         old.key_flags().into_iter().zip(old.words.iter().zip(new)).any(|(is_key, (old, new))| !is_key && old != new)
     });
     fix.add_risks(renames_value.then_some(Risk::RenamedValue));
-    let has_script = typed_commands.iter().any(|command| command.is_script);
-    fix.add_risks(has_script.then_some(Risk::Script));
+    fix.add_risks(typed_commands.iter().any(|command| command.is_script).then_some(Risk::Script));
     Some(fix)
 }
 
@@ -292,30 +277,27 @@ const SINGLE_KEY_READS: &[&str] = &[
 fn split_fix(typed_commands: &[Parsed], client: Option<&Client>) -> Option<Fix> {
     let mut commands: Vec<Words> = Vec::new();
     for batch in batches(typed_commands) {
-        if !spans_slots(batch) {
-            commands.extend(batch.iter().map(|command| command.words.clone()));
-            continue;
-        }
+        let is_split = spans_slots(batch);
         // A transaction can be dropped only if it watches nothing, and its commands treat each key independently.
         let inner = match batch {
+            _ if !is_split => batch,
             [multi, inner @ .., exec] if multi.is_named("multi") && exec.is_named("exec") => inner,
             [_] => batch,
             _ => return None,
         };
-        if inner.iter().all(|command| SINGLE_KEY_READS.iter().any(|name| command.is_named(name))) {
-            commands.extend(inner.iter().map(|command| command.words.clone()));
-            continue;
-        }
+        let are_reads = inner.iter().all(|command| SINGLE_KEY_READS.iter().any(|name| command.is_named(name)));
         for command in inner {
-            commands.extend(split_by_slot(command)?);
+            commands.extend(if is_split && !are_reads {
+                split_by_slot(command)?
+            } else {
+                [command.words.clone()].into()
+            });
         }
     }
     let mut fix = rewrite_fix(FixKind::SplitBySlot, &[Risk::NotAtomic], &commands);
     // A single command is shown as code for the client library, where that is known.
     if let (Some(client), [command]) = (client, typed_commands) {
-        let mut commands_split_by_library = client.splits.split(' ');
-        let is_split_by_library = commands_split_by_library.any(|name| command.is_named(name));
-        if is_split_by_library {
+        if client.splits.split(' ').any(|name| command.is_named(name)) {
             return None;
         }
         fix.command = library_call(client, command, &commands).unwrap_or(fix.command);
@@ -341,41 +323,24 @@ fn split_by_slot(command: &Parsed) -> Option<Vec<Words>> {
     Some(parts)
 }
 
-/// How a client library sends a command whose keys are in several slots.
-#[derive(Clone, Copy)]
-enum SplitApi {
-    /// The methods `mget_nonatomic` and `mset_nonatomic`.
-    NonAtomic,
-    /// One promise per slot, since the library's pipelines reject keys on different nodes.
-    PromiseAll,
-}
-
-/// The libraries for which code is suggested, by [`Client::id`].
-const SPLIT_APIS: [(&str, SplitApi); 4] = [
-    ("redis-py", SplitApi::NonAtomic),
-    ("valkey-py", SplitApi::NonAtomic),
-    ("ioredis", SplitApi::PromiseAll),
-    ("iovalkey", SplitApi::PromiseAll),
-];
-
-/// A command that was split into `parts`, as code for a client library.
+/// A command that was split into `parts`, as code for a client library; `None` if none is known for it.
 fn library_call(client: &Client, command: &Parsed, parts: &[Words]) -> Option<String> {
-    let (_, api) = SPLIT_APIS.into_iter().find(|(id, _)| *id == client.id)?;
     let name = str::from_utf8(command.words.first()?).ok()?.to_ascii_lowercase();
     let arguments = |words: &Words| words.iter().skip(1).map(|word| string_literal(word)).collect::<Option<Vec<_>>>();
-    match api {
-        SplitApi::NonAtomic if command.is_named("mget") => {
+    match (client.id, &*name) {
+        ("redis-py" | "valkey-py", "mget") => {
             Some(format!("cluster.mget_nonatomic([{}])", arguments(&command.words)?.join(", ")))
         }
-        SplitApi::NonAtomic if command.is_named("mset") => {
+        ("redis-py" | "valkey-py", "mset") => {
             let pairs: Vec<_> = arguments(&command.words)?.chunks(2).map(|pair| pair.join(": ")).collect();
             Some(format!("cluster.mset_nonatomic({{{}}})", pairs.join(", ")))
         }
-        SplitApi::NonAtomic => None,
-        SplitApi::PromiseAll => {
+        // One promise per slot, since their pipelines reject keys on different nodes.
+        ("ioredis" | "iovalkey", _) => {
             let calls = parts.iter().map(|words| Some(format!("cluster.{name}({})", arguments(words)?.join(", "))));
             Some(format!("await Promise.all([{}])", calls.collect::<Option<Vec<_>>>()?.join(", ")))
         }
+        _ => None,
     }
 }
 

@@ -8,8 +8,7 @@ use alloc::{string::ToString, vec, vec::Vec};
 use super::{CommandRow, MAX_WORDS, Owners, RedisKey, Word};
 use crate::{
     redis::{
-        Slot,
-        command::{Command, Found, Keys, find_on},
+        command::{Found, find_on},
         lookup, redact, script,
         server::Server,
         slot, typed,
@@ -34,7 +33,8 @@ pub(super) struct Parsed {
 
 impl Parsed {
     pub fn new(server: Server, words: Vec<Vec<u8>>, row: usize) -> Self {
-        let is_script = is_script(server, &words);
+        let is_script =
+            matches!(find_on(server, &words), Found::Command(command) if script::is_call(command.name.as_bytes()));
         Self { row, keys: lookup::positions(server, &words), words, is_script }
     }
 
@@ -55,11 +55,6 @@ impl Parsed {
         flags
     }
 
-    /// The slot by which a client routes the command.
-    pub fn first_slot(&self) -> Option<Slot> {
-        self.keys.first().map(|&position| slot(self.bytes(position)))
-    }
-
     /// The word at a position; empty past the end.
     pub fn bytes(&self, position: u32) -> &[u8] {
         self.words.get(position as usize).map_or_default(Vec::as_slice)
@@ -68,20 +63,23 @@ impl Parsed {
     /// The word at a position, for display.
     pub fn word(&self, position: u32, owners: &Owners) -> Word {
         let bytes = self.bytes(position);
-        if self.keys.contains(&position) { Word::key(bytes, owners) } else { Word::argument(bytes) }
+        if self.keys.contains(&position) {
+            Word::key(bytes, owners)
+        } else {
+            Word { before: label(bytes), ..Word::default() }
+        }
     }
 
     /// The command's row in the report, with everything that follows from its words. Until the simulation adds the reply, it is marked as
     /// not sent.
     pub fn to_row(&self, line: u32, server: Server, owners: &Owners) -> CommandRow {
         let definition = find_on(server, &self.words);
-        let is_unknown = definition == Found::UnknownCommand;
         let listed_words = self.words.len().min(MAX_WORDS) as u32;
         CommandRow {
             words: (0..listed_words).map(|position| self.word(position, owners)).collect(),
             more_words: self.words.len().saturating_sub(MAX_WORDS) as u32,
             keys: self.keys.len() as u32,
-            slots: self.distinct_slots(is_unknown),
+            slots: self.distinct_slots(definition == Found::UnknownCommand),
             script: self.is_script,
             undeclared: script::undeclared_key(&self.words).map(|key| Word { blamed: true, ..Word::key(&key, owners) }),
             proof: script::proof(&self.words),
@@ -97,30 +95,13 @@ impl Parsed {
 
     /// The slots of the keys in order of appearance, at most [`MAX_WORDS`]. Any argument of an unknown command may be a key.
     fn distinct_slots(&self, is_unknown_command: bool) -> Vec<u16> {
-        let mut key_positions = self.keys.clone();
-        if is_unknown_command {
-            let arguments = 1..self.words.len() as u32;
-            key_positions.extend(arguments.filter(|position| self.bytes(*position) != redact::PLACEHOLDER));
-        }
+        let arguments = self.words.iter().skip(1).filter(|word| is_unknown_command && *word != redact::PLACEHOLDER);
         let mut slots = Vec::new();
-        for position in key_positions {
-            let key_slot = slot(self.bytes(position)).get();
-            if slots.len() < MAX_WORDS && !slots.contains(&key_slot) {
-                slots.push(key_slot);
-            }
+        for slot in self.key_bytes().chain(arguments.map(Vec::as_slice)).map(|key| slot(key).get()) {
+            slots.extend((slots.len() < MAX_WORDS && !slots.contains(&slot)).then_some(slot));
         }
         slots
     }
-}
-
-/// Whether a command is `EVAL`, `FCALL` or a variant of them. They are recognized by their signature: `name script numkeys key... arg...`.
-fn is_script(server: Server, words: &[Vec<u8>]) -> bool {
-    /// There is no destination key, `numkeys` is at position 2, and the keys follow it one apart.
-    const SCRIPT_KEYS: Keys = Keys::Counted(0, 2, 1);
-    /// A negative arity is a minimum: at least three words.
-    const SCRIPT_ARITY: i8 = -3;
-    let Found::Command(Command { keys, arity, .. }) = find_on(server, words) else { return false };
-    keys == SCRIPT_KEYS && arity == SCRIPT_ARITY
 }
 
 /// Splits commands into *batches*, which a client sends to one node: each transaction, and each command outside one.
@@ -132,14 +113,10 @@ pub(super) fn batches(mut rest: &[Parsed]) -> impl Iterator<Item = &[Parsed]> {
 /// The number of commands from a leading `WATCH` or `MULTI` to its `EXEC` or `DISCARD`, or to the end if it has none; 1 if no transaction
 /// starts here. `WATCH` only guards a transaction on its own connection.
 fn first_batch_len(commands: &[Parsed]) -> usize {
-    // Checked first, since a search from each of many commands would be quadratic.
-    if !commands.first().is_some_and(|first| first.is_named("watch") || first.is_named("multi")) {
-        return 1;
-    }
     let first = |names: &[&str]| commands.iter().position(|command| names.iter().any(|name| command.is_named(name)));
-    let reaches_multi =
-        first(&["multi", "unwatch", "exec", "discard"]).is_some_and(|at| commands[at].is_named("multi"));
-    if !reaches_multi {
+    // Checked first, since a search from each of many commands would be quadratic.
+    let may_start = commands.first().is_some_and(|first| first.is_named("watch") || first.is_named("multi"));
+    if !may_start || first(&["multi", "unwatch", "exec", "discard"]).is_none_or(|at| !commands[at].is_named("multi")) {
         return 1;
     }
     first(&["exec", "discard"]).map_or(commands.len(), |end| end + 1)
@@ -157,9 +134,5 @@ impl Word {
     fn key(bytes: &[u8], owners: &Owners) -> Self {
         let RedisKey { before, hashed, after, slot, master } = RedisKey::new(bytes, owners);
         Self { before, hashed, after, slot: Some(slot), master, blamed: false }
-    }
-
-    fn argument(bytes: &[u8]) -> Self {
-        Self { before: label(bytes), ..Self::default() }
     }
 }

@@ -33,16 +33,14 @@ pub(super) fn run(
 ) -> (CommandReport, Vec<Parsed>) {
     // This also turns a list of bare keys into `CLUSTER KEYSLOT` commands.
     let lines = lookup::commands(text);
-    let is_example = redis.command.is_none();
-    let skipped_lines = lines.len().saturating_sub(limit) as u32;
     let mut report = CommandReport {
         text: String::from_utf8_lossy(text).into_owned(),
-        is_example,
+        is_example: redis.command.is_none(),
         // The selected master may have been removed from the cluster since.
         node: redis.node.filter(|node| usize::from(*node) < cluster.masters.len()),
         client: redis.client.map_or_default(|client| client.id),
         server: redis.server,
-        more: skipped_lines,
+        more: lines.len().saturating_sub(limit) as u32,
         ..CommandReport::default()
     };
     let mut commands = Vec::new();
@@ -65,7 +63,7 @@ pub(super) fn run(
     } else {
         // As a cluster client does, send each batch to the owner of its first key.
         for batch in batches(&commands) {
-            let owner = batch.iter().find_map(Parsed::first_slot).and_then(|slot| owners.of(slot));
+            let owner = batch.iter().flat_map(Parsed::key_bytes).next().and_then(|key| owners.of(slot(key)));
             simulation.send(batch, owner, &mut report.rows);
         }
     }
@@ -142,14 +140,9 @@ impl Simulation<'_> {
 
     /// The first key that the client hashes to a different slot than the server does, with the client's slot.
     fn misrouted_key(&self, client: &Client, command: &Parsed) -> Option<Word> {
-        for &position in &command.keys {
-            let key = command.bytes(position);
-            let client_slot = client.slot(key);
-            if client_slot != slot(key) {
-                return Some(Word { slot: Some(client_slot.get()), ..command.word(position, self.owners) });
-            }
-        }
-        None
+        let mut slots = command.keys.iter().map(|position| (*position, client.slot(command.bytes(*position))));
+        let (position, own) = slots.find(|(position, own)| *own != slot(command.bytes(*position)))?;
+        Some(Word { slot: Some(own.get()), ..command.word(position, self.owners) })
     }
 }
 

@@ -1,9 +1,8 @@
 //! What says which keys are used together.
 
 use alloc::{rc::Rc, string::String, sync::Arc, vec, vec::Vec};
-use core::ops::Range;
 
-use super::{COST_PER_KEY, key_at};
+use super::{COST_PER_KEY, each_key};
 use crate::{
     cache::{Budget, Job, Resumable},
     redis::{
@@ -44,37 +43,29 @@ impl Basis {
 
     /// The listed keys, and those that only the commands have.
     pub fn all_keys(&self, rows: &Rc<Table>, budget: &Budget) -> Resumable<Rc<Table>> {
-        /// The rows that remain, and whether each key of the commands is listed.
-        static LISTED: Job<Basis, (Range<usize>, Vec<bool>)> = Job::with_cache_size(1);
-        static EXTENDED: Job<Basis, (Range<usize>, Rc<Table>)> = Job::with_cache_size(1);
+        /// Whether each key of the commands is listed.
+        static LISTED: Job<Basis, Vec<bool>> = Job::with_cache_size(1);
+        static EXTENDED: Job<Basis, Rc<Table>> = Job::with_cache_size(1);
         let (Self::Recording(recording) | Self::Typed(recording)) = self else { return Ok(Rc::clone(rows)) };
         let keys = &recording.keys;
-        let start = || Ok((0..rows.len(), vec![false; keys.len()]));
-        let (_, is_listed) = &*LISTED.run((rows.cache(), self.clone()), budget, start, |(remaining, is_listed)| {
-            budget.scan(remaining, COST_PER_KEY, |range| {
-                for key in range.filter_map(|row| key_at(rows, row)) {
-                    if let Ok(index) = keys.binary_search_by(|other| other[..].cmp(&key)) {
-                        is_listed[index] = true;
-                    }
+        let start = || Ok(vec![false; keys.len()]);
+        let is_listed = LISTED.scan((rows.cache(), self.clone()), budget, start, |is_listed, passes| {
+            each_key(passes, rows, COST_PER_KEY, |_, key| {
+                if let Ok(index) = keys.binary_search_by(|other| other[..].cmp(key)) {
+                    is_listed[index] = true;
                 }
             })
         })?;
         if !is_listed.contains(&false) {
             return Ok(Rc::clone(rows));
         }
-        let nth = |at: usize| match at.checked_sub(rows.len()) {
-            None => key_at(rows, at),
-            Some(index) => (!is_listed[index]).then(|| keys[index][..].into()),
-        };
-        let start = || Ok((0..rows.len() + keys.len(), Rc::new(Table::new([""]))));
-        let extended = EXTENDED.run((rows.cache(), self.clone()), budget, start, |(remaining, all)| {
-            budget.scan(remaining, 1, |range| {
-                for key in range.filter_map(nth) {
-                    Rc::make_mut(all).push([Some(&*key)], Weight::ONE);
-                }
-            })
+        let start = || Ok(Rc::new(Table::new([""])));
+        let extended = EXTENDED.scan((rows.cache(), self.clone()), budget, start, |all, passes| {
+            let mut push = |key: &[u8]| Rc::make_mut(all).push([Some(key)], Weight::ONE);
+            each_key(passes, rows, 1, |_, key| push(key))?;
+            passes.slice(keys.len(), 1, |range| range.filter(|at| !is_listed[*at]).for_each(|at| push(&keys[at])))
         })?;
-        Ok(Rc::clone(&extended.1))
+        Ok(Rc::clone(&*extended))
     }
 }
 

@@ -4,8 +4,8 @@ use alloc::{borrow::Cow, collections::BTreeMap, sync::Arc, vec, vec::Vec};
 use core::{cmp::Reverse, ops::Range};
 
 use super::{
-    COST_PER_KEY, NAME, is_placeholder, key_at,
-    names::{Names, Templates},
+    COST_PER_KEY, NAME, each_key, is_placeholder,
+    names::Templates,
     parts::{self, PartSet},
     shapes::{Shapes, Split, text_and_tag},
     with_placeholders,
@@ -121,17 +121,16 @@ impl Family {
 
 impl Profile {
     pub fn of(rows: &Table, budget: &Budget) -> Resumable<Arc<Self>> {
-        static PROFILE: Job<(), (Arc<Profile>, Range<usize>, Links)> = Job::with_cache_size(1);
+        static PROFILE: Job<(), (Arc<Profile>, Links)> = Job::with_cache_size(1);
         let shapes = Shapes::of(rows, budget)?;
-        let names = Names::of(rows, &shapes, budget)?;
+        let templates = Templates::of(rows, &shapes, budget)?;
         let start = || {
-            let (profile, stems) = Self::new(&shapes, &names.templates);
-            Ok((Arc::new(profile), 0..rows.len(), Links::new(stems)))
+            let (profile, stems) = Self::new(&shapes, &templates);
+            Ok((Arc::new(profile), Links::new(stems)))
         };
-        let done = PROFILE.run((rows.cache(), ()), budget, start, |(profile, remaining, links)| {
+        let done = PROFILE.scan((rows.cache(), ()), budget, start, |(profile, links), passes| {
             let profile = Arc::make_mut(profile);
-            budget
-                .scan(remaining, COST_PER_KEY, |range| range.for_each(|row| profile.add(rows, row, &shapes, links)))?;
+            each_key(passes, rows, COST_PER_KEY, |row, key| profile.add(row, key, &shapes, links))?;
             profile.entities =
                 links.finish(profile.families.iter_mut().flat_map(|family| &mut family.variables), budget)?;
             Ok(())
@@ -181,11 +180,10 @@ impl Profile {
         (profile, stems)
     }
 
-    fn add(&mut self, rows: &Table, row: usize, shapes: &Shapes, links: &mut Links) {
-        let Some(key) = &key_at(rows, row) else { return };
+    fn add(&mut self, row: usize, key: &[u8], shapes: &Shapes, links: &mut Links) {
         let Some(located) = Located::in_row(shapes, &self.of_shape, row, key) else { return };
         let family = &mut self.families[located.family];
-        if family.example.is_empty() || **key < *family.example {
+        if family.example.is_empty() || *key < *family.example {
             family.example = key.to_vec();
         }
         if !shapes.tags.groups.is_empty() {

@@ -29,6 +29,8 @@ const SEVERAL_WORDS: u32 = 4;
 /// The shapes by family.
 #[derive(Default)]
 pub(super) struct Templates {
+    /// Empty once the templates are known.
+    search: Search,
     /// Each group's weight is its number of keys.
     pub counter: Counter,
     /// For each template, the parts that could be a time in all its keys.
@@ -78,14 +80,6 @@ struct Context {
 }
 
 #[derive(Default)]
-pub(super) struct Names {
-    passes_done: usize,
-    remaining: Range<usize>,
-    search: Search,
-    pub templates: Templates,
-}
-
-#[derive(Default)]
 struct Search {
     sites: Vec<Site>,
     of_shape: Vec<Range<usize>>,
@@ -99,7 +93,7 @@ struct Search {
     words: Counter,
 }
 
-impl Names {
+impl Templates {
     pub fn of(rows: &Table, shapes: &Shapes, budget: &Budget) -> Resumable<Rc<Self>> {
         const PASSES: [fn(&mut Search, &Shapes, usize); 6] = [
             Search::add_prefixes,
@@ -109,26 +103,31 @@ impl Names {
             Search::choose,
             Search::mark_prefixes,
         ];
-        static NAMES: Job<(), Names> = Job::with_cache_size(1);
-        let count = shapes.times.len();
+        static NAMES: Job<(), Templates> = Job::with_cache_size(1);
         let start = || {
             let (prefixes, contexts) = (vec![Prefix::default()], vec![Context { words: 1, ..Context::default() }]);
-            Ok(Self {
-                remaining: 0..count,
-                search: Search { prefixes, contexts, ..Search::default() },
-                ..Self::default()
-            })
+            Ok(Self { search: Search { prefixes, contexts, ..Search::default() }, ..Self::default() })
         };
-        NAMES.run((rows.cache(), ()), budget, start, |Self { passes_done, remaining, search, templates }| {
-            for pass in &PASSES[*passes_done..] {
-                budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| pass(search, shapes, shape)))?;
-                (*passes_done, *remaining) = (*passes_done + 1, 0..count);
+        NAMES.scan((rows.cache(), ()), budget, start, |templates, passes| {
+            for pass in PASSES {
+                passes.each(shapes.times.len(), COST_PER_KEY, |shape| pass(&mut templates.search, shapes, shape))?;
             }
-            budget
-                .scan(remaining, COST_PER_KEY, |range| range.for_each(|shape| templates.add(search, shapes, shape)))?;
-            *search = Search::default();
+            passes.each(shapes.times.len(), COST_PER_KEY, |shape| templates.add(shapes, shape))?;
+            templates.search = Search::default();
             Ok(())
         })
+    }
+
+    fn add(&mut self, shapes: &Shapes, shape: usize) {
+        let search = &self.search;
+        let is_name = |site: &Site| search.prefixes[site.prefix as usize].is_name;
+        let names = search.sites(shape).iter().rev().fold(0, |names, site| names << 1 | PartSet::from(is_name(site)));
+        let whole = shapes.counter.name(shape as u32);
+        let holes = search.sites(shape).iter().filter(|site| is_name(site)).map(|site| (search.range(site), NAME));
+        let template = self.counter.add(&with_placeholders(whole, holes), shapes.counter.groups[shape].keys.into());
+        self.times.resize(self.counter.groups.len(), PartSet::MAX);
+        self.times[template as usize] &= shapes.times[shape] & !names;
+        self.of_shape.push((template, names));
     }
 }
 
@@ -287,18 +286,5 @@ impl Search {
             let is_only_time = site.kind == Kind::Time && self.words.name(prefix.word) == [ID];
             prefix.is_name |= !is_only_time && self.contexts[site.context as usize].is_name;
         }
-    }
-}
-
-impl Templates {
-    fn add(&mut self, search: &Search, shapes: &Shapes, shape: usize) {
-        let is_name = |site: &Site| search.prefixes[site.prefix as usize].is_name;
-        let names = search.sites(shape).iter().rev().fold(0, |names, site| names << 1 | PartSet::from(is_name(site)));
-        let whole = shapes.counter.name(shape as u32);
-        let holes = search.sites(shape).iter().filter(|site| is_name(site)).map(|site| (search.range(site), NAME));
-        let template = self.counter.add(&with_placeholders(whole, holes), shapes.counter.groups[shape].keys.into());
-        self.times.resize(self.counter.groups.len(), PartSet::MAX);
-        self.times[template as usize] &= shapes.times[shape] & !names;
-        self.of_shape.push((template, names));
     }
 }

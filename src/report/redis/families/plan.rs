@@ -136,12 +136,8 @@ impl Affixes {
         for family in &profile.families {
             for variable in &family.variables {
                 let own = Self::of(&family.template, &variable.part, variable.at..variable.at + 1);
-                let known = &mut all[variable.entity];
-                *known = Some(
-                    known
-                        .take()
-                        .map_or_else(|| own.clone(), |known| if known == own { known } else { Self::default() }),
-                );
+                let is_alike = all[variable.entity].as_ref().is_none_or(|known| *known == own);
+                all[variable.entity] = Some(if is_alike { own } else { Self::default() });
             }
         }
         for family in profile.families.iter().rev() {
@@ -292,11 +288,8 @@ impl Plan {
                 _ if reason.adds_tag() && tag.is_none() => Reason::OtherTag,
                 _ => reason,
             };
-            Decision {
-                tag,
-                subject: variable.map(|variable| Subject::Entity(variable.entity)),
-                ..Decision::alone(reason)
-            }
+            let subject = variable.map(|variable| Subject::Entity(variable.entity));
+            Decision { tag, subject, ..Decision::alone(reason) }
         };
         let decisions = profile.families.iter().map(suggest).collect();
         let mut plan = Self::with_decisions(profile, choices, decisions);

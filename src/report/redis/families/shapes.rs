@@ -9,7 +9,7 @@ use super::{
     with_placeholders,
 };
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Resumable, empty},
     report::counter::Counter,
     scenario::{Table, tagging::BareKey},
 };
@@ -82,14 +82,13 @@ pub(super) struct Shapes {
 impl Shapes {
     /// The result is shared with the plan, which outlives the table's cache in a report.
     pub fn of(rows: &Table, budget: &Budget) -> Resumable<Arc<Self>> {
-        static SHAPES: Job<(), (Range<usize>, Arc<Shapes>)> = Job::with_cache_size(1);
-        let start = || Ok((0..rows.len(), Arc::default()));
-        let done = SHAPES.run((rows.cache(), ()), budget, start, |(remaining, shapes)| {
+        static SHAPES: Job<(), Arc<Shapes>> = Job::with_cache_size(1);
+        let done = SHAPES.scan((rows.cache(), ()), budget, empty, |shapes, passes| {
             // Nothing is shared until the job is done.
             let Some(shapes) = Arc::get_mut(shapes) else { return Ok(()) };
-            budget.scan(remaining, COST_PER_KEY, |range| range.for_each(|row| shapes.add(key_at(rows, row).as_deref())))
+            passes.each(rows.len(), COST_PER_KEY, |row| shapes.add(key_at(rows, row).as_deref()))
         })?;
-        Ok(Arc::clone(&done.1))
+        Ok(Arc::clone(&*done))
     }
 
     fn add(&mut self, key: Option<&[u8]>) {

@@ -11,7 +11,7 @@ use crate::{
         redis::{Block, Member, Owners, RedisKey, families::key_at},
         sample,
     },
-    scenario::{Scenario, Table},
+    scenario::Scenario,
 };
 
 /// In a large list, the most members of a group.
@@ -22,7 +22,6 @@ const SAMPLED_KEYS: usize = 24;
 /// Its ids are rows of the what-if's keys.
 pub(super) struct Blocks<'a> {
     pub what_if: &'a WhatIf,
-    pub rows: &'a Table,
     pub owners: &'a Owners,
 }
 
@@ -33,7 +32,7 @@ impl Blocks<'_> {
         let mut blocks: Vec<_> = self.sets_of_commands(scenario).iter().map(|ids| self.of_keys(ids)).collect();
         // The rows stay in the groups that a bad tag splits or merges.
         let bad_tag = self.what_if.objection.as_ref().filter(|objection| objection.is_problem());
-        for id in (0..self.rows.len() as u32).filter(|id| key_at(self.rows, *id as usize).is_some()) {
+        for id in (0..self.what_if.keys.len() as u32).filter(|id| key_at(&self.what_if.keys, *id as usize).is_some()) {
             let is_free = |id: u32| !blocks.iter().any(|block| block.has_key(id));
             if !is_free(id) {
                 continue;
@@ -66,15 +65,14 @@ impl Blocks<'_> {
         listed.splice(..0, pinned_group.filter(|group| !listed.contains(group)));
         let block = |&group: &u32| {
             let known = groups.members.get(&group).cloned().unwrap_or_else(|| groups.keys_of(group).collect());
-            let sampled = (0..known.len()).filter(|index| sample::is_sampled(*index, known.len(), MAX_MEMBERS));
-            let mut ids: Vec<_> = sampled.map(|index| known[index]).collect();
+            let mut ids = sample::evenly(&known, MAX_MEMBERS);
             ids.extend(pinned.filter(|id| pinned_group == Some(group) && !ids.contains(id)));
             self.of_group(group, ids.into_iter())
         };
         let mut blocks: Vec<_> = listed.iter().map(block).collect();
         if blocks.is_empty() {
-            let weight = |row: u32| self.rows.weight(row as usize).thousandths();
-            let sampled = sample::heaviest(self.rows.by_weight(), weight, SAMPLED_KEYS);
+            let weight = |row: u32| self.what_if.keys.weight(row as usize).thousandths();
+            let sampled = sample::heaviest(self.what_if.keys.by_weight(), weight, SAMPLED_KEYS);
             blocks.extend(sampled.iter().map(|id| self.of_keys(&[*id])).filter(|block| block.keys > 0));
         }
         let tag = self.of_heaviest_tag().filter(|tag| !blocks.iter().any(|block| block.has_key(tag.members[0].id)));
@@ -88,7 +86,12 @@ impl Blocks<'_> {
     /// The heaviest hash tag and one of its keys, unless that key is in a group.
     fn of_heaviest_tag(&self) -> Option<Block> {
         let slots = &self.what_if.renamed.slots;
-        let tag = slots.hot_tags(&slots.no_tag.load, self.owners).into_iter().next().filter(|tag| tag.keys > 1)?;
+        let tag = slots
+            .literal_tags
+            .rows(self.owners, slots.no_tag.load.total)
+            .into_iter()
+            .next()
+            .filter(|tag| tag.keys > 1)?;
         let id = slots.no_tag.load.heaviest_row(tag.slot).filter(|id| self.what_if.groups.of_key(*id).is_none())?;
         Some(Block { keys: tag.keys, ..self.of_keys(&[id]) })
     }
@@ -101,8 +104,8 @@ impl Blocks<'_> {
             return Vec::new();
         }
         let mut ids: BTreeMap<&[u8], Option<u32>> = tree_of(keys.iter().map(|key| (&key[..], None)));
-        for row in 0..self.rows.len() {
-            if let Some(id) = key_at(self.rows, row).and_then(|key| ids.get_mut(&*key)) {
+        for row in 0..self.what_if.keys.len() {
+            if let Some(id) = key_at(&self.what_if.keys, row).and_then(|key| ids.get_mut(&*key)) {
                 id.get_or_insert(row as u32);
             }
         }
@@ -135,12 +138,13 @@ impl Blocks<'_> {
     }
 
     fn of_keys(&self, ids: &[u32]) -> Block {
-        let weight = ids.iter().map(|id| self.rows.weight(*id as usize).thousandths()).fold(0, u64::saturating_add);
+        let weight =
+            ids.iter().map(|id| self.what_if.keys.weight(*id as usize).thousandths()).fold(0, u64::saturating_add);
         Block { weight, ..Block::of(ids.iter().filter_map(|id| self.member(*id)).collect()) }
     }
 
     fn member(&self, id: u32) -> Option<Member> {
-        let key = key_at(self.rows, id as usize)?;
+        let key = key_at(&self.what_if.keys, id as usize)?;
         let renamed = RedisKey::new(&self.what_if.rename.apply(&key), self.owners);
         Some(Member { id, input: label(&key), typed_slot: slot(&key).get(), key: renamed })
     }

@@ -1,7 +1,6 @@
 //! The key families as the report lists them, with the load of each choice.
 
 use alloc::{collections::BTreeMap, rc::Rc, string::String, sync::Arc, vec::Vec};
-use core::ops::Range;
 
 use serde::Serialize;
 
@@ -14,7 +13,7 @@ use crate::{
         label,
         redis::{
             Owners,
-            families::{COST_PER_KEY, FamilyChoice, FamilyPart, Plan, Reason, Row, key_at},
+            families::{COST_PER_KEY, FamilyChoice, FamilyPart, Plan, Reason, Row, each_key, key_at},
             ids::Ids,
             load::Load,
             slots::slot_of_hashed,
@@ -115,7 +114,6 @@ pub(super) struct Listing {
     by_family: BTreeMap<u16, usize>,
     /// For the first alternatives, in the order of the rows: the tags, and their load.
     loads: Vec<(Selector, Load)>,
-    remaining: Range<usize>,
 }
 
 impl Listing {
@@ -131,20 +129,20 @@ impl Listing {
             let plans = alternatives
                 .map(|one| Arc::new(plan.with_choices(&one.value.split(';').map(String::from).collect::<Vec<_>>())));
             let loads: Vec<_> = plans.map(|plan| (Selector::Families(plan).after(ids), Load::default())).collect();
-            let remaining = 0..if loads.is_empty() { 0 } else { table.len() };
             let more = (all - rows.len()) as u32 + plan.skipped_families();
             let listed = rows.iter().enumerate().flat_map(|(at, row)| row.families.iter().map(move |one| (*one, at)));
             let by_family = tree_of(listed);
-            Ok(Self { plan: Arc::clone(plan), rows, more, families, by_family, loads, remaining })
+            Ok(Self { plan: Arc::clone(plan), rows, more, families, by_family, loads })
         };
-        LISTING.run((table.cache(), Arc::clone(plan)), budget, start, |Self { loads, remaining, .. }| {
-            budget.scan(remaining, COST_PER_KEY * loads.len().max(1), |range| {
-                for (row, key) in range.filter_map(|row| Some((row, key_at(table, row)?))) {
-                    let name = BareKey::new(&key).name;
-                    for (selector, load) in &mut *loads {
-                        let hashed = selector.find_in_row(row, &key).map_or(&*key, |tag| &name[tag.range]);
-                        load.add(&[slot_of_hashed(hashed)], row as u32, table.weight(row).thousandths());
-                    }
+        LISTING.scan((table.cache(), Arc::clone(plan)), budget, start, |Self { loads, .. }, passes| {
+            if loads.is_empty() {
+                return Ok(());
+            }
+            each_key(passes, table, COST_PER_KEY * loads.len(), |row, key| {
+                let name = BareKey::new(key).name;
+                for (selector, load) in &mut *loads {
+                    let hashed = selector.find_in_row(row, key).map_or(key, |tag| &name[tag.range]);
+                    load.add(&[slot_of_hashed(hashed)], row as u32, table.weight(row).thousandths());
                 }
             })
         })
@@ -157,12 +155,8 @@ impl Listing {
             let (old, new) = (plan.typed_template(family), rename.suggested_pattern(plan, family));
             unchanged += usize::from(new == old);
             if new != old || unchanged <= MAX_ROWS {
-                patterns.push(FamilyPattern {
-                    old,
-                    new,
-                    keys: plan.listed_keys(family),
-                    row: self.row_of_family(family),
-                });
+                let (keys, row) = (plan.listed_keys(family), self.row_of_family(family));
+                patterns.push(FamilyPattern { old, new, keys, row });
             }
         }
         (patterns, unchanged.saturating_sub(MAX_ROWS) as u32 + plan.skipped_families())

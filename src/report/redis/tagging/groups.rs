@@ -12,14 +12,14 @@ use core::{cmp::Reverse, ops::Range};
 
 use super::{Listing, Rename, Selector};
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Resumable, empty},
     order::OrderBy,
     redis::{Slot, cluster::Cluster},
     report::counter::Counter,
     report::redis::{
         Owners,
         collisions::Collisions,
-        families::{COST_PER_KEY, Tag, key_at},
+        families::{COST_PER_KEY, Tag, each_key, key_at},
         slots::{SlotsByStrategy, slot_of_hashed},
     },
     report::sample,
@@ -36,7 +36,6 @@ const LISTED_MEMBERS: usize = 48;
 /// The keys by the value of a part. It does not depend on the switch, so a toggle reuses it.
 #[derive(Default)]
 pub(super) struct Groups {
-    remaining: Range<usize>,
     /// A group's name is its [`Tag::kind`], then the part's value.
     pub counter: Counter,
     /// A buffer for one such name.
@@ -67,14 +66,11 @@ pub(super) struct Groups {
 impl Groups {
     pub fn of(rows: &Table, selector: &Selector, listing: Option<&Listing>, budget: &Budget) -> Resumable<Rc<Self>> {
         static GROUPS: Job<Selector, Groups> = Job::with_cache_size(1);
-        let start = || Ok(Self { remaining: 0..rows.len(), of_row: Vec::with_capacity(rows.len()), ..Self::default() });
-        GROUPS.run((rows.cache(), selector.clone()), budget, start, |groups| {
-            budget.scan(&mut groups.remaining.clone(), COST_PER_KEY, |range| {
-                groups.remaining.start = range.end;
-                for row in range {
-                    let found = groups.add(rows, row, selector, listing);
-                    groups.of_row.push(found);
-                }
+        let start = || Ok(Self { of_row: Vec::with_capacity(rows.len()), ..Self::default() });
+        GROUPS.scan((rows.cache(), selector.clone()), budget, start, |groups, passes| {
+            passes.each(rows.len(), COST_PER_KEY, |row| {
+                let found = groups.add(rows, row, selector, listing);
+                groups.of_row.push(found);
             })?;
             groups.list(listing);
             Ok(())
@@ -88,24 +84,22 @@ impl Groups {
 
     /// The group of the key with this id, if other keys are in it too.
     pub fn of_key(&self, id: u32) -> Option<u32> {
-        let (group, _) = self.of_row.get(id as usize)?.as_ref()?;
-        (self.counter.groups[*group as usize].keys > 1).then_some(*group)
+        Some(self.of_row.get(id as usize)?.as_ref()?.0).filter(|group| self.is_shared(*group))
+    }
+
+    fn is_shared(&self, group: u32) -> bool {
+        self.counter.groups[group as usize].keys > 1
     }
 
     /// The first group of several keys that share this value. This is a pass over all groups.
     pub fn named(&self, value: &[u8]) -> Option<u32> {
-        (0..)
-            .zip(&self.counter.groups)
-            .find(|(index, group)| group.keys > 1 && self.name(*index) == value)
-            .map(|one| one.0)
+        (0..self.counter.groups.len() as u32).find(|group| self.is_shared(*group) && self.name(*group) == value)
     }
 
     /// The ids of a group's keys. This is a pass over all keys.
     pub fn keys_of(&self, group: u32) -> impl Iterator<Item = u32> {
-        (0..)
-            .zip(&self.of_row)
-            .filter(move |(_, found)| found.as_ref().is_some_and(|found| found.0 == group))
-            .map(|(id, _)| id)
+        (0..self.of_row.len() as u32)
+            .filter(move |id| matches!(self.of_row[*id as usize], Some((own, _)) if own == group))
     }
 
     /// The first row of the [`Listing`] with keys in a group. Rows that add a tag come first.
@@ -154,16 +148,14 @@ impl Groups {
         (self.shared, self.shared_keys) = (sizes.clone().count() as u32, sizes.sum());
         let weight = |group: u32| self.counter.groups[group as usize].weight;
         let least = self.counter.heaviest(LISTED_GROUPS, 2).last().map_or(0, |group| weight(*group));
-        let all = (0..).zip(&self.counter.groups).filter(|(_, group)| group.keys > 1 && group.weight >= least);
-        let (mut heavy, ties): (Vec<u32>, Vec<_>) =
-            all.map(|(index, _)| index).partition(|index| weight(*index) > least);
+        let shared = (0..self.counter.groups.len() as u32).filter(|group| self.is_shared(*group));
+        let listable = shared.clone().filter(|group| weight(*group) >= least);
+        let (mut heavy, ties): (Vec<_>, Vec<_>) = listable.partition(|group| weight(*group) > least);
         heavy.order_by_key(|group| Reverse(weight(*group)));
-        self.listed = sample::heaviest(&[heavy, ties].concat(), weight, LISTED_GROUPS);
+        let listed = sample::heaviest(&[heavy, ties].concat(), weight, LISTED_GROUPS);
         let mut by_row = vec![(0, None); listing.map_or(0, |listing| listing.rows.len())];
-        let rank = |group: u32| (Reverse(self.counter.groups[group as usize].weight), self.name(group));
-        for (group, rows) in
-            (0..).zip(&self.listed_rows).filter(|(group, _)| self.counter.groups[*group as usize].keys > 1)
-        {
+        let rank = |group: u32| (Reverse(weight(group)), self.name(group));
+        for (group, rows) in shared.map(|group| (group, self.listed_rows[group as usize])) {
             for (_, (count, heaviest)) in by_row.iter_mut().enumerate().filter(|(row, _)| rows >> row & 1 == 1) {
                 *count += 1;
                 if heaviest.is_none_or(|heaviest| rank(group) < rank(heaviest)) {
@@ -171,17 +163,16 @@ impl Groups {
                 }
             }
         }
-        let wanted = self.listed.iter().copied().chain(by_row.iter().filter_map(|(_, heaviest)| *heaviest));
+        let wanted = listed.iter().copied().chain(by_row.iter().filter_map(|(_, heaviest)| *heaviest));
         self.members = wanted.map(|group| (group, Vec::new())).collect();
-        self.by_listed_row = by_row;
+        (self.listed, self.by_listed_row) = (listed, by_row);
         for (row, found) in (0..).zip(&self.of_row) {
             if let Some(members) = found.as_ref().and_then(|(group, _)| self.members.get_mut(group)) {
                 members.push(row);
             }
         }
         for members in self.members.values_mut() {
-            let sampled = (0..members.len()).filter(|index| sample::is_sampled(*index, members.len(), LISTED_MEMBERS));
-            *members = sampled.map(|index| members[index]).collect();
+            *members = sample::evenly(members, LISTED_MEMBERS);
         }
     }
 }
@@ -203,8 +194,6 @@ impl Spread {
 /// The keys under their new names.
 #[derive(Default)]
 pub(in crate::report::redis) struct Renamed {
-    /// The rows, and then the groups.
-    steps_done: usize,
     /// For each group, its tag's slot, and the number and weight of the keys that get it. Counting each key by name is slower.
     added: Vec<Option<(Slot, u32, u64)>>,
     pub slots: SlotsByStrategy,
@@ -224,7 +213,7 @@ impl Rename {
         type Keys = BTreeSet<Vec<u8>>;
         // One for each position of the switch.
         static COLLISIONS: Job<Rename, Collisions> = Job::with_cache_size(2);
-        static COLLIDING: Job<Rename, (Range<usize>, Arc<Keys>)> = Job::with_cache_size(2);
+        static COLLIDING: Job<Rename, Arc<Keys>> = Job::with_cache_size(2);
         if groups.tagged == 0 || self == Self::Keep {
             return Ok(self);
         }
@@ -232,15 +221,14 @@ impl Rename {
         let pairs = &Collisions::of(at, rows, budget, &|row, key| self.apply_in_row(Some(row), key))?.pairs;
         let changed = |row: usize| key_at(rows, row).filter(|key| self.apply_in_row(Some(row), key) != *key);
         let is_of_id = |key: &[u8]| matches!(&self, Self::Tag(Selector::Ids(ids, _)) if ids.in_pattern(key).is_some());
-        let start = || Ok((0..pairs.len(), Arc::default()));
-        let done = COLLIDING.run((rows.cache(), self.clone()), budget, start, |(remaining, colliding)| {
-            budget.scan(remaining, COST_PER_KEY, |range| {
+        let done = COLLIDING.scan((rows.cache(), self.clone()), budget, empty, |colliding, passes| {
+            passes.slice(pairs.len(), COST_PER_KEY, |range| {
                 // An unchanged key takes its name first. An id's name is assumed, so it overwrites nothing.
                 let keys = pairs[range].iter().filter_map(|[first, later]| changed(*later).or_else(|| changed(*first)));
                 Arc::make_mut(colliding).extend(keys.filter(|key| !is_of_id(key)).map(Vec::from));
             })
         })?;
-        Ok(if done.1.is_empty() { self } else { Self::Except(Box::new(self), Arc::clone(&done.1)) })
+        Ok(if done.is_empty() { self } else { Self::Except(Box::new(self), Arc::clone(&*done)) })
     }
 }
 
@@ -261,17 +249,11 @@ impl Renamed {
                 ..Self::default()
             })
         };
-        RENAMED.run((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed| {
-            budget.scan(&mut (renamed.steps_done..rows.len() + renamed.added.len()), COST_PER_ROW, |range| {
-                renamed.steps_done = range.end;
-                for step in range {
-                    let Some(group) = step.checked_sub(rows.len()) else {
-                        renamed.add(rows, step, groups, rename);
-                        continue;
-                    };
-                    if let Some((_, keys, weight)) = renamed.added[group] {
-                        renamed.slots.literal_tags.add(groups.name(group as u32), keys, weight);
-                    }
+        RENAMED.scan((rows.cache(), (selector.clone(), rename.clone())), budget, start, |renamed, passes| {
+            each_key(passes, rows, COST_PER_ROW, |row, key| renamed.add(rows, (row, key), groups, rename))?;
+            passes.each(renamed.added.len(), COST_PER_ROW, |group| {
+                if let Some((_, keys, weight)) = renamed.added[group] {
+                    renamed.slots.literal_tags.add(groups.name(group as u32), keys, weight);
                 }
             })?;
             renamed.added = Vec::new();
@@ -280,11 +262,10 @@ impl Renamed {
         })
     }
 
-    /// Counts a row under its new name, and returns its slot; `None` for the null key.
-    fn place(&mut self, rows: &Table, row: usize, groups: &Groups, rename: &Rename) -> Option<Slot> {
-        let key = key_at(rows, row)?;
+    /// Counts a row under its new name, and returns its slot.
+    fn place(&mut self, rows: &Table, (row, key): (usize, &[u8]), groups: &Groups, rename: &Rename) -> Slot {
         let name = match (rename, &groups.of_row[row]) {
-            (Rename::Tag(selector), Some((group, range))) if selector.adds(range.len(), &key) => {
+            (Rename::Tag(selector), Some((group, range))) if selector.adds(range.len(), key) => {
                 // If the new name differs from the old one, only its tag matters.
                 if !key.contains(&b'{') {
                     self.changed += 1;
@@ -293,22 +274,22 @@ impl Renamed {
                     let weight = rows.weight(row).thousandths();
                     (*keys, *sum) = (*keys + 1, sum.saturating_add(weight));
                     self.slots.no_tag.load.add(&[*slot], row as u32, weight);
-                    return Some(*slot);
+                    return *slot;
                 }
-                Tag::put(&key, range.start as usize..range.end as usize, groups.name(*group)).into()
+                Tag::put(key, range.start as usize..range.end as usize, groups.name(*group)).into()
             }
-            (Rename::Untag | Rename::Except(..), _) => rename.apply(&key),
-            _ => (&*key).into(),
+            (Rename::Untag | Rename::Except(..), _) => rename.apply(key),
+            _ => key.into(),
         };
         if name != key {
             self.changed += 1;
             self.retagged += u32::from(name.len() <= key.len());
         }
-        Some(self.slots.add_literal(rows, row, &name))
+        self.slots.add_literal(rows, row, &name)
     }
 
-    fn add(&mut self, rows: &Table, row: usize, groups: &Groups, rename: &Rename) {
-        let Some(slot) = self.place(rows, row, groups, rename) else { return };
+    fn add(&mut self, rows: &Table, (row, key): (usize, &[u8]), groups: &Groups, rename: &Rename) {
+        let slot = self.place(rows, (row, key), groups, rename);
         let Some((group, _)) = groups.of_row[row] else { return };
         let spread = &mut self.spreads[group as usize];
         match *spread {

@@ -137,10 +137,9 @@ impl Rename {
                 continue;
             };
             let keys = lookup::positions(server, &words);
-            for (position, word) in (0..).zip(&words) {
-                typed::quote(&if keys.contains(&position) { self.apply(word) } else { word.into() }, &mut renamed);
-                renamed.push(b' ');
-            }
+            let words =
+                (0..).zip(&words).map(|(at, word)| if keys.contains(&at) { self.apply(word) } else { word.into() });
+            renamed.extend(typed::line(words).bytes());
         }
         renamed
     }

@@ -15,9 +15,12 @@ use super::{
     search::{Key, Runs, Search},
 };
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Passes, Resumable},
     redis::recording::{Recording, Unit},
-    report::redis::families::{Basis, COST_PER_KEY, entities::Profile},
+    report::redis::families::{
+        Basis, COST_PER_KEY,
+        entities::{Located, Profile},
+    },
     scenario::Table,
 };
 
@@ -139,13 +142,8 @@ impl Links {
     }
 }
 
-/// One pass over the keys, and two over the units.
-struct Progress {
-    remaining: [Range<usize>; 3],
-    keys: Vec<Option<Key>>,
-    links: Links,
-    decisions: Vec<Decision>,
-}
+/// The state of one pass over the keys, and two over the units.
+type Progress = (Vec<Option<Key>>, Links, Vec<Decision>);
 
 /// One decision for each family of `rows`.
 pub(super) fn decisions(
@@ -158,27 +156,20 @@ pub(super) fn decisions(
     static DERIVE: Job<Basis, Progress> = Job::with_cache_size(1);
     let (families, units) = (&profile.families[..], &recording.units[..]);
     let is_linking = |at: usize| matches!(basis, Basis::Typed(_)) || !units[at].is_splittable();
-    let start = || {
-        let links = Links { leaders: (0..families.len()).collect(), ..Links::default() };
-        let remaining = [0..recording.keys.len(), 0..units.len(), 0..units.len()];
-        Ok(Progress { remaining, keys: Vec::new(), links, decisions: Vec::new() })
-    };
-    let resume = |Progress { remaining: [unlocated, unjoined, unadded], keys, links, decisions }: &mut Progress| {
-        budget.scan(unlocated, COST_PER_KEY, |range| {
-            keys.extend(recording.keys[range].iter().map(|key| Some(profile.locate(key)?.into_owned())));
-        })?;
+    let start = || Ok((Vec::new(), Links { leaders: (0..families.len()).collect(), ..Links::default() }, Vec::new()));
+    let resume = |(keys, links, decisions): &mut Progress, passes: &mut Passes| {
+        let locate = |at: usize| keys.push(profile.locate(&recording.keys[at]).map(Located::into_owned));
+        passes.each(recording.keys.len(), COST_PER_KEY, locate)?;
         let search = Search { families, keys };
-        budget.scan(unjoined, COST_PER_KEY, |range| {
+        passes.slice(units.len(), COST_PER_KEY, |range| {
             range.filter(|at| is_linking(*at)).for_each(|at| links.join(search, at, &units[at]));
         })?;
-        budget.scan(unadded, COST_PER_KEY, |range| {
-            range.for_each(|at| links.add(search, at, &units[at], is_linking(at)));
-        })?;
+        passes.each(units.len(), COST_PER_KEY, |at| links.add(search, at, &units[at], is_linking(at)))?;
         links.sets.values_mut().filter(|set| set.fails()).try_for_each(|set| set.find_tag(search, units, budget))?;
         *decisions = links.decisions(search, units);
         // Only the decisions stay in the cache.
         (*keys, *links) = Default::default();
         Ok(())
     };
-    Ok(DERIVE.run((rows.cache(), basis.clone()), budget, start, resume)?.decisions.clone())
+    Ok(DERIVE.scan((rows.cache(), basis.clone()), budget, start, resume)?.2.clone())
 }

@@ -127,13 +127,8 @@ impl Chosen<'_> {
 
     fn split_pair(&self) -> Option<[&Key; 2]> {
         self.inside.iter().filter(|key| key.chosen.is_some() && key.suggested.is_some()).find_map(|key| {
-            Some([
-                *key,
-                *self
-                    .outside
-                    .iter()
-                    .find(|other| other.group() == key.group() && slot(&other.hashed) != slot(&key.hashed))?,
-            ])
+            let is_parted = |other: &&Key| other.group() == key.group() && slot(&other.hashed) != slot(&key.hashed);
+            Some([*key, self.outside.iter().copied().find(is_parted)?])
         })
     }
 

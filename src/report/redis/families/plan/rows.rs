@@ -5,7 +5,7 @@ use core::{cmp::Reverse, mem::replace, ops::Range};
 
 use serde::Serialize;
 
-use super::{Affixes, Plan, Reason, Subject, contains};
+use super::{Affixes, Decision, Plan, Reason, Subject, contains};
 use crate::{
     order::OrderBy,
     report::label,
@@ -90,13 +90,8 @@ impl Plan {
             };
             let position = *known.entry((decision.reason, subject, &decision.command)).or_insert(rows.len());
             if position == rows.len() {
-                rows.push(Row {
-                    reason: decision.reason,
-                    command: decision.command.clone(),
-                    families: Vec::new(),
-                    keys: 0,
-                    alternatives: Vec::new(),
-                });
+                let Decision { reason, command, .. } = decision.clone();
+                rows.push(Row { reason, command, families: Vec::new(), keys: 0, alternatives: Vec::new() });
             }
             rows[position].families.push(index);
             rows[position].keys += self.listed_keys(index);
