@@ -55,29 +55,33 @@ pub(crate) fn vector(bytes: &[u8; 16]) -> core::arch::wasm32::v128 {
 #[cfg(not(target_feature = "simd128"))]
 #[inline(always)]
 fn of_block<const N: usize>(block: &[u8; BLOCK], ranges: [[u8; 2]; N]) -> u64 {
-    // Compilers make vectors of the comparison; the product has the lowest bit of each of 8 bytes in its highest byte.
-    let mut found = [0; BLOCK];
-    for [low, high] in ranges {
-        for (found, byte) in found.iter_mut().zip(block) {
-            *found |= u8::from(byte.wrapping_sub(low) <= high.wrapping_sub(low));
+    use wide::u8x16;
+
+    let mut marks = 0;
+    for bytes in block.as_chunks().0.iter().rev() {
+        let mut found = u8x16::ZERO;
+        for [low, high] in ranges {
+            let offset = u8x16::from_array(*bytes) - u8x16::splat(low);
+            found |= offset.min(u8x16::splat(high.wrapping_sub(low))).simd_eq(offset);
         }
+        marks = marks << 16 | u64::from(found.to_bitmask());
     }
-    let eight = |found: &[u8; 8]| u64::from_le_bytes(*found).wrapping_mul(0x0102_0408_1020_4080) >> 56;
-    found.as_chunks().0.iter().rev().fold(0, |marks, found| (marks << 8) | eight(found))
+    marks
 }
 
-/// The positions of all bytes that are in one of `N` inclusive ranges.
-pub(crate) struct Found<'a, const N: usize> {
+/// The positions of all bytes that are in one of `N` inclusive ranges. Ranges that are a type of their own are constants in the code.
+#[derive(Clone)]
+pub(crate) struct Found<'a, const N: usize, Ranges = [[u8; 2]; N]> {
     text: &'a [u8],
-    ranges: [[u8; 2]; N],
+    ranges: Ranges,
     block: usize,
     /// Those of this block that are still to come.
     marks: u64,
 }
 
-impl<'a, const N: usize> Found<'a, N> {
+impl<'a, const N: usize, Ranges: Copy + Into<[[u8; 2]; N]>> Found<'a, N, Ranges> {
     #[inline(always)]
-    pub(crate) fn new(text: &'a [u8], ranges: [[u8; 2]; N]) -> Self {
+    pub(crate) fn new(text: &'a [u8], ranges: Ranges) -> Self {
         let mut found = Self { text, ranges, block: 0, marks: 0 };
         found.mark_block();
         found
@@ -85,11 +89,11 @@ impl<'a, const N: usize> Found<'a, N> {
 
     #[inline(always)]
     fn mark_block(&mut self) {
-        self.marks = marks(self.text, self.block, self.ranges);
+        self.marks = marks(self.text, self.block, self.ranges.into());
     }
 }
 
-impl<const N: usize> Iterator for Found<'_, N> {
+impl<const N: usize, Ranges: Copy + Into<[[u8; 2]; N]>> Iterator for Found<'_, N, Ranges> {
     type Item = usize;
 
     #[inline(always)]

@@ -31,8 +31,8 @@ pub(crate) fn is_ascii_from(text: &[u8], lowest: u8) -> bool {
         let word = u64::from_le_bytes(*word);
         word | word.wrapping_sub(u64::from_le_bytes([lowest; 8]))
     };
-    let mut words = text.as_chunks().0.iter().chain([last]);
-    words.all(|word| outside(word) & u64::from_le_bytes([0x80; 8]) == 0)
+    let bits = text.as_chunks().0.iter().fold(outside(last), |bits, word| bits | outside(word));
+    bits & u64::from_le_bytes([0x80; 8]) == 0
 }
 
 /// The length of the longest text for which [`is_na`] or [`is_null`] holds.

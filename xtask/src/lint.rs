@@ -5,8 +5,9 @@ use crate::project::{self, cargo, command, output};
 use crate::{Result, build, tools};
 
 /// What the core may depend on. Nothing else, so that it can go wherever its numbers are wanted.
-const CORE: [&str; 11] = [
+const CORE: [&str; 13] = [
     "copartition",
+    "bytemuck",
     "cfg-if",
     "crc",
     "crc-catalog",
@@ -17,6 +18,7 @@ const CORE: [&str; 11] = [
     "seahash",
     "sha1_smol",
     "twox-hash",
+    "wide",
 ];
 
 /// Lints the native crates, the browser bindings and xtask. Each uses the target folder of the same build, and its macros.

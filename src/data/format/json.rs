@@ -83,7 +83,8 @@ impl Json {
             };
             let is_wanted = |known: &String| {
                 known.len() == self.path.len() + name.len()
-                    && known.as_bytes().iter().eq(self.path.iter().chain(&*name))
+                    && known.as_bytes().ends_with(&name)
+                    && known.as_bytes().starts_with(&self.path)
             };
             if let Some(place) = self.names.iter().position(is_wanted) {
                 self.found[place] = Some(value);

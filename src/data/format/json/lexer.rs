@@ -22,19 +22,30 @@ pub(super) struct Value {
     pub has_escapes: bool,
 }
 
+/// Quotes, backslashes and control characters.
+#[derive(Clone, Copy)]
+struct Special;
+
+impl From<Special> for [[u8; 2]; 3] {
+    #[inline(always)]
+    fn from(_: Special) -> Self {
+        [[b'"'; 2], [b'\\'; 2], [0, 0x1f]]
+    }
+}
+
 pub(super) struct Lexer<'a> {
     text: &'a [u8],
     at: usize,
     /// The number of open containers that are being skipped.
     depth: usize,
     /// Never ahead of `at`.
-    special: Found<'a, 3>,
+    special: Found<'a, 3, Special>,
 }
 
 impl<'a> Lexer<'a> {
     #[inline(always)]
     pub fn new(text: &'a [u8], at: usize) -> Self {
-        Self { text, at, depth: 0, special: Found::new(text, [[b'"'; 2], [b'\\'; 2], [0, 0x1f]]) }
+        Self { text, at, depth: 0, special: Found::new(text, Special) }
     }
 
     /// The next byte that is not white space.
@@ -108,16 +119,18 @@ impl<'a> Lexer<'a> {
     #[inline(always)]
     fn string(&mut self) -> Option<Value> {
         let (start, mut has_escapes) = (self.at, false);
+        // A copy stays in the processor's registers.
+        let mut special = self.special.clone();
         // Tabs and line breaks between the tokens are special too.
-        while self.special.next()? < start {}
+        while special.next()? < start {}
         loop {
-            let at = self.special.next()?;
+            let at = special.next()?;
             match self.text[at..] {
                 [b'"', ..] => {
-                    self.at = at + 1;
+                    (self.at, self.special) = (at + 1, special);
                     return Some(Value { range: start..self.at, has_escapes });
                 }
-                [b'\\', b'"' | b'\\', ..] => _ = self.special.next(),
+                [b'\\', b'"' | b'\\', ..] => _ = special.next(),
                 [b'\\', b'/' | b'b' | b'f' | b'n' | b'r' | b't', ..] => {}
                 [b'\\', b'u', a, b, c, d, ..] if [a, b, c, d].iter().all(u8::is_ascii_hexdigit) => {}
                 _ => return None,
