@@ -41,7 +41,7 @@ mod text;
 #[cfg(all(feature = "reader", target_arch = "wasm32"))]
 pub mod wasm;
 
-pub use aggregate::{BlockParser, Gathered, Gatherer, warnings};
+pub use aggregate::{BlockCounter, BlockParser, Gathered, Gatherer, Sequencer, warnings};
 pub use model::{
     Choice, Code, Column, Doubt, Encoding, Form, HEAD, Note, Options, ROW_LIMIT, Repair, SNIFF_LIMIT, SPAN_LIMIT,
     Separator, Setting, Shape, Sight, UnknownColumn, Warning, WarningKind,

@@ -1,7 +1,8 @@
 //! Aggregates the whole input into distinct keys, their weights and their observed partitions.
 //!
-//! The input is read in blocks. A [`BlockParser`] splits a block into rows and selects their keys, and a [`Gatherer`] counts those.
+//! The input is read in [`blocks`], whose rows a [`Gatherer`] counts.
 
+mod blocks;
 mod count;
 mod key;
 mod observed;
@@ -15,11 +16,10 @@ use super::{
     format::reader::Reader,
     model::{Choice, Code, Dialect, Form, Shape, Sight},
     table::Table,
-    text::decode::Decoder,
 };
+pub use blocks::{BlockCounter, BlockParser, Sequencer};
 use count::Count;
 use select::Selector;
-use total::Tail;
 pub use warnings::warnings;
 
 /// The most bytes that are parsed before their keys are counted, so that those stay in the processor's cache.
@@ -44,43 +44,11 @@ const MAX_BLOCK: usize = 1 << 18;
 /// ```
 #[doc(alias = "aggregator", alias = "parser")]
 pub struct Gatherer {
-    decoder: Decoder,
-    parser: BlockParser,
-    /// One for each of the parser's selectors. The first is the chosen columns'.
-    counts: Vec<Count>,
-    tail: Tail,
+    sequencer: Sequencer,
+    /// The first is the chosen columns'.
+    counters: Vec<BlockCounter>,
     form: Form,
     decodes_longs: bool,
-    /// The input's size in bytes, or 0 if it is unknown.
-    size: usize,
-    /// The number of bytes read.
-    fed: usize,
-}
-
-/// Parses a block of a [`Gatherer`]'s input ahead of its turn, such as on another thread. See [`Gatherer::feed_parsed`].
-#[doc(hidden)]
-#[derive(Clone)]
-pub struct BlockParser {
-    reader: Reader,
-    selectors: Vec<Selector>,
-    /// Whether the format can be parsed from the start of any row.
-    is_splittable: bool,
-}
-
-impl BlockParser {
-    /// Parses a block on the assumption that it starts a row, which is likely after a line feed.
-    pub fn parse(&mut self, block: &[u8]) {
-        if self.is_splittable {
-            self.reader.restart();
-            self.read(|reader, selectors| reader.feed(block, selectors));
-        }
-    }
-
-    /// Replaces the selected rows with those that `read` gives.
-    fn read(&mut self, read: impl FnOnce(&mut Reader, &mut Vec<Selector>)) {
-        self.selectors.iter_mut().for_each(Selector::clear);
-        read(&mut self.reader, &mut self.selectors);
-    }
 }
 
 /// All that a [`Gatherer`] has read.
@@ -126,17 +94,16 @@ impl Gatherer {
         let columns = choice.columns.iter().copied().take(Choice::COLUMNS).collect();
         let others = compared.iter().map(|column| (vec![*column], None));
         let mut names = Vec::new();
-        let (selectors, counts) = ([(columns, sight)].into_iter().chain(others))
-            .map(|(columns, sight)| {
+        let (selectors, counters) = ([(columns, sight)].into_iter().chain(others).enumerate())
+            .map(|(selector, (columns, sight))| {
                 let choice = Choice { columns, weight: choice.weight };
-                (Selector::new(shape, &choice, sight, &mut names), Count::new(shape, &choice, sight.is_some()))
+                let count = Count::new(shape, &choice, sight.is_some());
+                (Selector::new(shape, &choice, sight, &mut names), BlockCounter { count, selector })
             })
             .unzip();
         let form = shape.form;
         let reader = Reader::new(Dialect { form, ..shape.dialect.clone() }, shape.width(), shape.header, names);
-        let is_splittable = reader.has_independent_rows() && !shape.encoding.is_utf16();
-        let (decoder, parser) = (Decoder::new(shape.encoding), BlockParser { reader, selectors, is_splittable });
-        Self { decoder, parser, counts, tail: Tail::default(), form, decodes_longs: false, size: 0, fed: 0 }
+        Self { sequencer: Sequencer::new(shape.encoding, reader, selectors), counters, form, decodes_longs: false }
     }
 
     /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
@@ -144,7 +111,7 @@ impl Gatherer {
     /// A random seed protects against input crafted to cause hash collisions. The result is the same with any seed.
     #[must_use]
     pub fn with_seed(mut self, seed: u64) -> Self {
-        self.counts.iter_mut().for_each(|count| count.seed(seed));
+        self.counters.iter_mut().for_each(|counter| counter.count.seed(seed));
         self
     }
 
@@ -163,55 +130,28 @@ impl Gatherer {
     /// ```
     #[must_use]
     pub fn for_size(mut self, bytes: usize) -> Self {
-        self.size = bytes;
+        self.sequencer.size = bytes;
         self
     }
 
     /// Parses the next chunk of the input, which may end anywhere. It never fails: problems are recorded in [`Table::notes`].
     pub fn feed(&mut self, chunk: &[u8]) {
         for block in chunk.chunks(MAX_BLOCK) {
-            let text = self.decoder.feed(block);
-            self.tail.feed(&text);
-            self.read(|reader, selectors| reader.feed(&text, selectors));
-            self.advance(block.len());
+            let parser = self.sequencer.read(block);
+            self.counters.iter_mut().for_each(|counter| counter.add(parser));
         }
     }
 
-    /// A parser for blocks of this input.
+    /// The steps of [`feed`](Self::feed), for running them on several threads.
     #[doc(hidden)]
-    pub fn block_parser(&self) -> BlockParser {
-        self.parser.clone()
-    }
-
-    /// Like [`feed`](Self::feed), for the block that `parser` has parsed last. If that started inside a row, it is parsed again.
-    #[doc(hidden)]
-    pub fn feed_parsed(&mut self, block: &[u8], parser: &BlockParser) {
-        if !parser.is_splittable || !self.parser.reader.is_between_rows() {
-            return self.feed(block);
-        }
-        let offset = self.parser.reader.append(&parser.reader);
-        count(&mut self.counts, parser, offset);
-        self.tail.feed(block);
-        self.advance(block.len());
-    }
-
-    /// Counts the rows that `read` gives.
-    fn read(&mut self, read: impl FnOnce(&mut Reader, &mut Vec<Selector>)) {
-        self.parser.read(read);
-        count(&mut self.counts, &self.parser, 0);
-    }
-
-    fn advance(&mut self, bytes: usize) {
-        self.fed = self.fed.saturating_add(bytes);
-        for count in self.counts.iter_mut().filter(|_| self.size > self.fed) {
-            count.reserve(self.size as f64 / self.fed as f64);
-        }
+    pub fn stages(&mut self) -> (&mut Sequencer, &mut [BlockCounter]) {
+        (&mut self.sequencer, &mut self.counters)
     }
 
     /// The number of rows read so far, for showing progress.
     #[cfg(all(feature = "reader", target_arch = "wasm32"))]
     pub(crate) fn rows_read(&self) -> u32 {
-        self.counts.first().map_or(0, |count| count.table.rows_read)
+        self.counters.first().map_or(0, |counter| counter.count.table.rows_read)
     }
 
     /// Parses any buffered input and returns the table.
@@ -231,17 +171,12 @@ impl Gatherer {
     /// Like [`finish_seeing`](Self::finish_seeing), and also returns the compared columns.
     #[doc(hidden)]
     pub fn finish_all(mut self) -> Gathered {
-        let (rest, is_cut) = self.decoder.finish();
-        self.tail.feed(&rest);
-        self.read(|reader, selectors| reader.feed(&rest, selectors));
-        let line = self.parser.reader.line();
-        self.read(|reader, selectors| reader.finish(selectors));
-        let (empty_lines, decodes_longs) = (self.parser.reader.empty_lines(), self.decodes_longs);
-        let mut tables = self.counts.into_iter().enumerate().map(|(index, mut count)| {
-            if is_cut && !matches!(self.form, Form::Empty | Form::Binary) {
+        let end = self.sequencer.finish(|parser| self.counters.iter_mut().for_each(|counter| counter.add(parser)));
+        let mut tables = self.counters.into_iter().map(|BlockCounter { mut count, selector }| {
+            if let Some(line) = end.cut_character.filter(|_| !matches!(self.form, Form::Empty | Form::Binary)) {
                 count.note(line, Code::CutCharacter);
             }
-            count.finish(&self.tail, empty_lines, decodes_longs && index == 0)
+            count.finish(&end.tail, end.empty_lines, self.decodes_longs && selector == 0)
         });
         let (table, seen) = tables.next().unwrap_or_default();
         Gathered { table, seen, compared: tables.map(|(table, _)| table).collect() }
@@ -252,11 +187,5 @@ impl Gatherer {
     #[must_use]
     pub fn decoding_longs(self, decodes_longs: bool) -> Self {
         Self { decodes_longs, ..self }
-    }
-}
-
-fn count(counts: &mut [Count], parser: &BlockParser, line_offset: u32) {
-    for (count, selector) in counts.iter_mut().zip(&parser.selectors) {
-        count.add(&selector.rows, line_offset);
     }
 }

@@ -71,6 +71,8 @@ impl<T: Copy> Entries<T> {
 /// The first row that has a key's hash, and the range of that row's key. Nearly always, the keys are the same.
 #[derive(Clone, Copy, Default)]
 struct Guess {
+    /// Where the search in the index has ended.
+    slot: usize,
     /// Out of range if no row has the hash.
     row: usize,
     start: usize,
@@ -99,7 +101,8 @@ impl<T: Tally + Default> Counter<T> {
 
     pub fn add(&mut self, key: &[u8], value: T) {
         self.index.make_room(1);
-        self.count_one(key, value, self.hasher.key(key));
+        let hash = self.hasher.key(key);
+        self.count_one(key, value, hash, self.index.home(hash));
     }
 
     /// Like [`add`](Self::add) for each of these rows, but faster.
@@ -121,7 +124,7 @@ impl<T: Tally + Default> Counter<T> {
         for (((key, value), hash), guess) in keys.iter().zip(values).zip(&hashes).zip(&guesses) {
             match (self.distinct.bytes.get(guess.start..guess.end), self.distinct.values.get_mut(guess.row)) {
                 (Some(known), Some(sum)) if same(known, key) => sum.merge(*value),
-                _ => self.count_one(key, *value, *hash),
+                _ => self.count_one(key, *value, *hash, guess.slot),
             }
         }
     }
@@ -135,23 +138,24 @@ impl<T: Tally + Default> Counter<T> {
         self.index.prefetch(&hashes[..keys.len()]);
         let guesses = &mut all[..keys.len()];
         for (guess, hash) in guesses.iter_mut().zip(&hashes) {
-            guess.row = self.index.find(*hash, |_| true).unwrap_or(usize::MAX);
+            let (slot, row) = self.index.probe(self.index.home(*hash), *hash, |_| true);
+            (guess.slot, guess.row) = (slot, row.unwrap_or(usize::MAX));
         }
         for guess in &mut *guesses {
             Range { start: guess.start, end: guess.end } = self.distinct.range(guess.row);
         }
         let Entries { bytes, values, .. } = &self.distinct;
         let byte = |at: usize| bytes.get(at).copied().unwrap_or_default();
-        for &Guess { row, start, end } in &*guesses {
+        for &Guess { row, start, end, .. } in &*guesses {
             black_box((byte(start), byte(end.wrapping_sub(1)), values.get(row).copied().unwrap_or_default()));
         }
         (hashes, all)
     }
 
     #[inline]
-    fn count_one(&mut self, key: &[u8], value: T, hash: u32) {
+    fn count_one(&mut self, key: &[u8], value: T, hash: u32, slot: usize) {
         let distinct = &mut self.distinct;
-        match self.index.find_or_insert(hash, distinct.values.len(), |row| same(distinct.key(row), key)) {
+        match self.index.find_or_insert(slot, hash, distinct.values.len(), |row| same(distinct.key(row), key)) {
             Some(row) => distinct.values[row].merge(value),
             None => distinct.push(key, value),
         }

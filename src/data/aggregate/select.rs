@@ -16,7 +16,7 @@ use crate::{
             is_ascii_from, is_na, is_null, number, unlabelled,
         },
     },
-    scenario::Weight,
+    scenario::{Weight, keyed::BETWEEN},
 };
 
 /// The rows of a block, in the order of the input.
@@ -101,8 +101,8 @@ struct Rules {
 pub(super) struct Selector {
     rules: Rules,
     key_decoder: Option<KeyDecoder>,
-    /// The field that is the whole key, unless it or its row needs more than [`Self::add_ordinary`].
-    sole_key: Option<usize>,
+    /// The fields that make up the only column; empty if they or their row need more than [`Self::add_ordinary`].
+    ordinary: Vec<usize>,
     /// Every field that is used.
     places: Vec<usize>,
     /// Where each cell of a row ends.
@@ -160,11 +160,13 @@ impl Selector {
             Observations::new(key, [Some(sight.partition), sight.offset, sight.time].map(|index| index.map(&mut field)))
         });
         let is_ordinary = key_decoder.is_none() && rules.changes.is_none() && !shape.form.is_printed();
-        let sole_key = match &rules.columns.concat()[..] {
-            [column] if is_ordinary && column.label.is_empty() => Some(column.place),
-            _ => None,
+        let ordinary = match &rules.columns[..] {
+            [parts] if is_ordinary && parts.iter().all(|part| part.label.is_empty()) => {
+                parts.iter().map(|part| part.place).collect()
+            }
+            _ => Vec::new(),
         };
-        Self { rules, key_decoder, sole_key, places, ends: Vec::new(), rows: Rows { observed, ..Rows::default() } }
+        Self { rules, key_decoder, ordinary, places, ends: Vec::new(), rows: Rows { observed, ..Rows::default() } }
     }
 
     pub(super) fn clear(&mut self) {
@@ -190,16 +192,24 @@ impl Selector {
     /// Like [`Self::add`], for a row that certainly gets no remark. For any other it does nothing, and returns `None`.
     #[inline(always)]
     fn add_ordinary(&mut self, line: u32, fields: Fields) -> Option<()> {
-        let key = fields.text(self.sole_key?);
-        let is_word = key.len() <= MAX_NULL_WORD && (key.is_empty() || is_null(key, self.rules.form) || is_na(key));
-        if is_word || !is_ascii_from(key, 1) || !fields.faults().is_empty() {
-            return None;
+        let (last, others) = self.ordinary.split_last().filter(|_| fields.faults().is_empty())?;
+        for place in &self.ordinary {
+            let text = fields.text(*place);
+            let is_word =
+                text.len() <= MAX_NULL_WORD && (text.is_empty() || is_null(text, self.rules.form) || is_na(text));
+            if is_word || !is_ascii_from(text, 1) {
+                return None;
+            }
         }
         let weight = match self.rules.weight {
             Some(place) => number::count(fields.text(place))?,
             None => Weight::ONE,
         };
-        self.rows.keys.push(key, weight);
+        for place in others {
+            self.rows.keys.bytes.extend_from_slice(fields.text(*place));
+            self.rows.keys.bytes.push(BETWEEN);
+        }
+        self.rows.keys.push(fields.text(*last), weight);
         self.rows.end_row(line, fields, weight, &self.rules);
         Some(())
     }

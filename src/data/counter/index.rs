@@ -5,6 +5,9 @@ use alloc::{vec, vec::Vec};
 /// Below this many rows the table is at most half full, which shortens probes. Above, it is three quarters full, which saves memory.
 const SPARSE_ROWS: usize = 1 << 18;
 
+/// Most lookups end within this many slots.
+const USUAL_PROBES: usize = 4;
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
     /// A hash and its row plus 1; 0 marks a free slot. There always is a free one, unless there are no slots.
@@ -19,7 +22,7 @@ const fn slots_for(rows: usize) -> usize {
 impl Index {
     /// Slots are ordered by hash, so growing the table reads and writes memory in sequence.
     #[inline]
-    const fn home(&self, hash: u32) -> usize {
+    pub const fn home(&self, hash: u32) -> usize {
         ((hash as u64 * self.slots.len() as u64) >> 32) as usize
     }
 
@@ -38,44 +41,51 @@ impl Index {
         }
         let old = core::mem::replace(self, Self { slots: vec![(0, 0); count], len: 0 });
         for (hash, row) in old.slots.into_iter().filter(|(_, row)| *row > 0) {
-            self.find_or_insert(hash, row as usize - 1, |_| false);
+            self.find_or_insert(self.home(hash), hash, row as usize - 1, |_| false);
         }
     }
 
     /// Loads the slots of these hashes into the processor's cache.
     #[inline]
     pub fn prefetch(&self, hashes: &[u32]) {
-        let row = |hash: &u32| self.slots.get(self.home(*hash)).map_or(0, |(_, row)| *row);
-        core::hint::black_box(hashes.iter().fold(0, |any, hash| any | row(hash)));
+        let row = |slot: usize| self.slots.get(slot).map_or(0, |(_, row)| *row);
+        let homes = hashes.iter().map(|hash| self.home(*hash));
+        core::hint::black_box(homes.fold(0, |any, home| any | row(home) | row(home + USUAL_PROBES)));
     }
 
     /// The first row with this hash that passes the test.
     #[inline]
     pub fn find(&self, hash: u32, is_match: impl Fn(usize) -> bool) -> Option<usize> {
-        self.probe(hash, is_match).ok()
+        self.probe(self.home(hash), hash, is_match).1
     }
 
-    /// Like [`find`](Self::find), but inserts `row` if there is none. There must be room for it.
+    /// Like [`probe`](Self::probe), but inserts `row` if there is no match. There must be room for it.
     #[inline]
-    pub fn find_or_insert(&mut self, hash: u32, row: usize, is_match: impl Fn(usize) -> bool) -> Option<usize> {
-        let found = self.probe(hash, is_match);
-        if let Err(free) = found {
-            self.slots[free] = (hash, row as u32 + 1);
+    pub fn find_or_insert(
+        &mut self,
+        slot: usize,
+        hash: u32,
+        row: usize,
+        is_match: impl Fn(usize) -> bool,
+    ) -> Option<usize> {
+        let (slot, found) = self.probe(slot, hash, is_match);
+        if found.is_none() {
+            self.slots[slot] = (hash, row as u32 + 1);
             self.len += 1;
         }
-        found.ok()
+        found
     }
 
-    /// The matching row, or else the free slot for it.
+    /// The slot of the matching row and that row, or else the free slot for it. `slot` is the hash's home, or where an earlier probe for
+    /// it has ended.
     #[inline]
-    fn probe(&self, hash: u32, is_match: impl Fn(usize) -> bool) -> Result<usize, usize> {
-        let mut slot = self.home(hash);
+    pub fn probe(&self, mut slot: usize, hash: u32, is_match: impl Fn(usize) -> bool) -> (usize, Option<usize>) {
         while let Some(&(other, row @ 1..)) = self.slots.get(slot) {
             if other == hash && is_match(row as usize - 1) {
-                return Ok(row as usize - 1);
+                return (slot, Some(row as usize - 1));
             }
             slot = if slot + 1 == self.slots.len() { 0 } else { slot + 1 };
         }
-        Err(slot)
+        (slot, None)
     }
 }
