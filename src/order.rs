@@ -112,8 +112,8 @@ pub(crate) struct Sorting {
 
 impl Sorting {
     /// Starts [`ascending`].
-    pub(crate) fn ascending(numbers: impl Iterator<Item = u64>) -> Self {
-        let (mut pairs, mut upper) = (Vec::with_capacity(numbers.size_hint().0), Vec::new());
+    pub(crate) fn ascending(numbers: impl ExactSizeIterator<Item = u64>) -> Self {
+        let (mut pairs, mut upper) = (alloc::vec![(0, 0); numbers.len()], Vec::new());
         let (mut first, mut last, mut differing, mut is_sorted) = (None, 0, 0, true);
         for (number, index) in numbers.zip(0..) {
             let first = *first.get_or_insert(number);
@@ -122,7 +122,7 @@ impl Sorting {
                 upper.resize(index as usize, (first >> 32) as u32);
                 upper.push((number >> 32) as u32);
             }
-            pairs.push((number as u32, index));
+            pairs[index as usize] = (number as u32, index);
             (is_sorted, last) = (is_sorted && last <= number, number);
         }
         let count = pairs.len() as u32;
@@ -135,7 +135,7 @@ impl Sorting {
 
     /// Starts [`descending`].
     #[cfg(feature = "report")]
-    pub(crate) fn descending(numbers: impl Iterator<Item = u64> + Clone) -> Self {
+    pub(crate) fn descending(numbers: impl ExactSizeIterator<Item = u64> + Clone) -> Self {
         // As in a dump of a topic in which each key stands once.
         if numbers.clone().is_sorted_by(|one, next| one >= next) {
             return Self { count: numbers.count() as u32, ..Self::default() };

@@ -13,11 +13,15 @@ use core::num::NonZeroU32;
 use crate::hash::{Digest, HashFn, murmur2};
 
 pub mod catalog;
+#[cfg(feature = "report")]
+mod divisor;
 pub mod reduction;
 #[doc(hidden)]
 pub mod trace;
 
 pub use catalog::{ALL, JAVA};
+#[cfg(feature = "report")]
+pub(crate) use divisor::Divisor;
 pub use reduction::Reduction;
 pub(crate) use reduction::key_groups;
 pub use trace::Trace;

@@ -14,7 +14,7 @@ use alloc::{rc::Rc, sync::Arc, vec::Vec};
 use crate::{
     cache::{Budget, Job, Resumable, Search},
     copartition::{Alignment, Cell},
-    partitioner::{PartitionCount, Placement},
+    partitioner::{Divisor, PartitionCount, Placement},
     report::kind::PlacementKind,
     scenario::{
         Scenario, Table, Topic,
@@ -116,6 +116,7 @@ pub(crate) struct Placements<'a> {
     /// The table of keys; see [`KEY_COLUMN_A`] and [`key_column_b`].
     pub(crate) rows: &'a Table,
     topics: [&'a Topic; 2],
+    divisors: [Divisor; 2],
     /// Each topic's hashes of the keys, or the reasons why it has none.
     pub(crate) hashed: [Rc<Hashed>; 2],
     /// How each producer places a record with a null key.
@@ -170,6 +171,7 @@ impl<'a> Placements<'a> {
             budget,
             rows,
             topics,
+            divisors: topics.map(|topic| Divisor::new(topic.partitions)),
             hashed,
             null_placement: topics.map(|topic| topic.place(None)),
             pinned_row: find_selected_row(scenario, budget)?,
@@ -222,7 +224,16 @@ impl<'a> Placements<'a> {
         self.keys - self.skipped_keys()
     }
 
+    #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
+    #[inline(always)]
     fn state(&self, row: usize) -> RowState {
+        match (self.hashed[0].dividend(row), self.hashed[1].dividend(row)) {
+            (Some(a), Some(b)) => RowState::Partitions([self.divisors[0].rest(a), self.divisors[1].rest(b)]),
+            _ => self.state_without_dividends(row),
+        }
+    }
+
+    fn state_without_dividends(&self, row: usize) -> RowState {
         let [a, b] = &self.hashed;
         if a.is_rejected(row) || b.is_rejected(row) {
             RowState::Skipped

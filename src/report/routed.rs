@@ -4,7 +4,6 @@
 //! *salt* spreads a key over several *buckets* by appending `-0`, `-1` and so on.
 
 use alloc::{collections::BTreeSet, rc::Rc, vec::Vec};
-use core::ops::Range;
 
 use super::{
     load::{overall::FixedPart, taken::TakenBuckets},
@@ -13,7 +12,7 @@ use super::{
 use crate::{
     cache::{Budget, Job, Resumable},
     order::tree_of,
-    partitioner::{PartitionCount, Placement},
+    partitioner::{Divisor, PartitionCount, Placement},
     scenario::{
         Table, Topic, Weight,
         hashed::{Hashed, Hashing},
@@ -38,8 +37,6 @@ pub(super) struct Routed {
     spread_weight: u64,
     /// The weight of the rows with a null key.
     null_key_weight: u64,
-    /// The rows that the job has yet to add.
-    remaining_rows: Range<usize>,
 }
 
 /// A topic's traffic without the keys that a salt splits, for trying many numbers of buckets.
@@ -120,25 +117,20 @@ impl Routed {
         static UNSALTED: Job<(Hashing, PartitionCount), Routed> = Job::with_cache_size(8);
         const COST_PER_ROW: usize = 1;
         let start = || {
-            Ok(Self {
-                load: skew::load(count, []),
-                keys: 0,
-                accepted_weight: 0,
-                spread_weight: 0,
-                null_key_weight: 0,
-                remaining_rows: 0..table.len(),
-            })
+            Ok(Self { load: skew::load(count, []), keys: 0, accepted_weight: 0, spread_weight: 0, null_key_weight: 0 })
         };
-        UNSALTED.run((table.cache(), (hashed.by.clone(), count)), budget, start, |traffic| {
-            // `scan` advances a copy of the range, because the closure borrows all of `traffic`. The closure advances the original.
-            let mut remaining_rows = traffic.remaining_rows.clone();
-            budget.scan(&mut remaining_rows, COST_PER_ROW, |rows| {
-                traffic.remaining_rows.start = rows.end;
+        UNSALTED.scan((table.cache(), (hashed.by.clone(), count)), budget, start, |traffic, passes| {
+            passes.slice(table.len(), COST_PER_ROW, |rows| {
+                let divisor = Divisor::new(count);
                 for row in rows {
                     let weight = table.weight(row).thousandths();
                     if hashed.has_key(row) {
                         traffic.keys += 1;
-                        traffic.update(hashed.placement(row, count), |total| total.saturating_add(weight));
+                        let placement = match hashed.dividend(row) {
+                            Some(dividend) => Some(Placement::At(divisor.rest(dividend))),
+                            None => hashed.placement(row, count),
+                        };
+                        traffic.update(placement, |total| total.saturating_add(weight));
                     } else {
                         traffic.null_key_weight = traffic.null_key_weight.saturating_add(weight);
                     }

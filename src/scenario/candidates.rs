@@ -164,7 +164,7 @@ impl Scenario {
                 }
             };
             let mut tables: Vec<_> = candidates.iter().map(detached).collect();
-            Ok(tables.remove(position).with_others(Others { tables, position }))
+            Ok(tables.remove(position).sharing_hashes(Others { tables, position }))
         };
         self.data = Budget::unlimited(|budget| CHOSEN.once((self.data.cache(), position), budget, 0, chosen));
         for id in (0..self.topic_count()).map_while(TopicId::new) {

@@ -5,10 +5,10 @@ use core::ops::Range;
 
 use super::{Client, Shards, Table, Topic, Written, partitions};
 use crate::{
-    cache::{Budget, Job, Resumable},
+    cache::{Budget, Job, Passes, Resumable},
     hash::Digest,
     key::{Format, KeyError},
-    partitioner::{PartitionCount, Placement, java},
+    partitioner::{Divisor, PartitionCount, Placement, java},
 };
 
 /// The settings that decide the hashes of a table's keys.
@@ -37,6 +37,9 @@ pub(crate) struct Hashed {
     pub(crate) refused: Vec<(u32, KeyError, u32)>,
 }
 
+/// The keys of this many rows stay in the processor's cache between their check and their hashing.
+const BATCH: usize = 256;
+
 const HASHED: u8 = 0;
 const NO_KEY: u8 = 1;
 const LEFT_OUT: u8 = 2;
@@ -53,9 +56,14 @@ impl Table {
         let by = Hashing { column, client, shards, written: topic.serializer(), counted };
         let (ways, dividends, digests, others, refused) = Default::default();
         let start = Hashed { by: by.clone(), ways, dividends, digests, others, refused };
-        let resume =
-            |all: &mut Hashed| budget.scan(&mut (all.ways.len()..self.len()), 1, |rows| all.extend(self, rows));
-        HASH.run((self.cache_of_keys(), by), budget, || Ok(start), resume)
+        let resume = |all: &mut Hashed, passes: &mut Passes| {
+            passes.slice(self.len(), 1, |rows| {
+                for first in rows.clone().step_by(BATCH) {
+                    all.extend(self, first..rows.end.min(first + BATCH));
+                }
+            })
+        };
+        HASH.scan((self.cache_of_keys(), by), budget, || Ok(start), resume)
     }
 }
 
@@ -67,12 +75,14 @@ impl Hashed {
             && self.by.client.partitioner().is_java();
         self.ways.reserve_exact(table.len() - rows.start);
         self.dividends.reserve_exact(table.len() - rows.start);
+        self.ways.resize(rows.end, HASHED);
+        self.dividends.resize(rows.end, 0);
+        // ASCII is the same bytes in UTF-8.
+        let is_plain = is_java && table.bytes_of(rows.clone()).is_ascii();
         for row in rows {
             let cell = table.cell(row, self.by.column);
-            // ASCII is the same bytes in UTF-8.
-            if let Some(key) = cell.filter(|key| is_java && key.is_ascii()) {
-                self.ways.push(HASHED);
-                self.dividends.push(java(key));
+            if let Some(key) = cell.filter(|key| is_plain || is_java && key.is_ascii()) {
+                self.dividends[row] = java(key);
                 continue;
             }
             let dividend = match self.by.counted {
@@ -86,8 +96,10 @@ impl Hashed {
                     dividend.unwrap_or(0)
                 }),
             };
-            self.ways.push(dividend.err().unwrap_or(HASHED));
-            self.dividends.push(dividend.unwrap_or(0));
+            match dividend {
+                Ok(dividend) => self.dividends[row] = dividend,
+                Err(way) => self.ways[row] = way,
+            }
         }
     }
 
@@ -171,7 +183,7 @@ impl Hashed {
         rows: impl Iterator<Item = (usize, u32, u64)>,
         sums: &mut [(u32, u64)],
     ) {
-        let counts: Vec<_> = counts.iter().copied().map(Count::new).collect();
+        let counts: Vec<_> = counts.iter().map(|count| Divisor::new(partitions(*count))).collect();
         for (row, at, weight) in rows {
             let dividend = self.dividend(row);
             if dividend.is_some_and(|dividend| dividend < at) {
@@ -195,26 +207,5 @@ impl Hashed {
     /// Whether every partition is a remainder, so that it follows from the partition at a multiple of the count.
     pub(crate) fn is_modular(&self) -> bool {
         self.digests.is_empty()
-    }
-}
-
-/// One of several counts.
-struct Count {
-    count: PartitionCount,
-    /// 2^64 ÷ count, rounded up, and 0 for 2^64: a 32-bit number is divided without rest where the low 64 bits of its product
-    /// with this are less than this. Source: Lemire, Kaser, Kurz, "Faster remainder by direct computation", 2019.
-    inverse: u64,
-}
-
-impl Count {
-    fn new(count: u32) -> Self {
-        let count = partitions(count);
-        Self { count, inverse: (u64::MAX / u64::from(count.get())).wrapping_add(1) }
-    }
-
-    #[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
-    #[inline(always)]
-    fn divides(&self, number: u32) -> bool {
-        u64::from(number).wrapping_mul(self.inverse) <= self.inverse.wrapping_sub(1)
     }
 }

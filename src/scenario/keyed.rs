@@ -116,11 +116,14 @@ impl Side {
 
 /// A bucket's key and number; `None` if no salt gives this name.
 pub(crate) fn split_suffix(bucket: &[u8]) -> Option<(&[u8], u32)> {
+    // The dash is tested first, since a processor cannot predict whether a hex digit is a decimal one.
     let (name, number) = match *bucket {
-        [ref name @ .., b'-', ones @ b'0'..=b'9'] => (name, ones - b'0'),
-        [ref name @ .., b'-', tens @ b'1'..=b'9', ones @ b'0'..=b'9'] => (name, 10 * (tens - b'0') + ones - b'0'),
+        [ref name @ .., b'-', ones] => (name, [b'0', ones]),
+        [ref name @ .., b'-', tens, ones] if tens != b'0' => (name, [tens, ones]),
         _ => return None,
     };
+    let [tens @ 0..10, ones @ 0..10] = number.map(|digit| digit.wrapping_sub(b'0')) else { return None };
+    let number = 10 * tens + ones;
     Some((name, number.into())).filter(|(_, number)| *number < MAX_SALT)
 }
 

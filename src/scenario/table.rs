@@ -39,8 +39,8 @@ pub(crate) mod search;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
     columns: Vec<String>,
-    /// All cells, row by row.
-    cells: Vec<u8>,
+    /// All cells, row by row. Copies of a table share them.
+    cells: Rc<Vec<u8>>,
     /// Where each cell ends; those that are null have [`NULL`] set.
     ends: Vec<u32>,
     weights: Vec<Weight>,
@@ -60,6 +60,7 @@ struct Derived {
     /// Outside the cache, because [`Table::by_weight`] lends it.
     by_weight: OnceCell<Vec<u32>>,
     totals: OnceCell<[u64; 2]>,
+    has_null: OnceCell<bool>,
     /// A table with the same cells, whose cache has their hashes.
     same_keys: Option<Rc<Table>>,
     /// The patterns and shares that gave these rows.
@@ -119,7 +120,7 @@ impl Table {
     /// The same columns with these rows, which are given as they are stored.
     #[cfg(feature = "data")]
     pub(crate) fn with_rows(self, cells: Vec<u8>, ends: Vec<u32>, weights: Vec<Weight>) -> Self {
-        Self { cells, ends, weights, derived: Lazy::default(), ..self }
+        Self { cells: cells.into(), ends, weights, derived: Lazy::default(), ..self }
     }
 
     fn derived(&self) -> &Derived {
@@ -131,10 +132,25 @@ impl Table {
         Self { others, ..self.clone() }
     }
 
+    /// The same, but its keys are not hashed again. It refers to this table, so it must not be stored in this one's cache.
+    pub(super) fn sharing_hashes(self: &Rc<Self>, others: Others) -> Self {
+        Self { derived: self.with_same_keys(), ..self.with_others(others) }
+    }
+
+    fn with_same_keys(self: &Rc<Self>) -> Lazy {
+        Lazy(Box::new(Derived { same_keys: Some(Rc::clone(self)), ..Derived::default() }).into())
+    }
+
     /// A copy with a new weight for each row, whose keys are not hashed again.
     pub(super) fn reweighted(self: &Rc<Self>, weights: Vec<Weight>) -> Self {
-        let derived = Lazy(Box::new(Derived { same_keys: Some(Rc::clone(self)), ..Derived::default() }).into());
-        Self { cells: self.cells.clone(), ends: self.ends.clone(), weights, derived, ..Self::of(self.columns.clone()) }
+        let derived = self.with_same_keys();
+        Self {
+            cells: Rc::clone(&self.cells),
+            ends: self.ends.clone(),
+            weights,
+            derived,
+            ..Self::of(self.columns.clone())
+        }
     }
 
     /// The table that this one was [reweighted](Self::reweighted) from, or else itself.
@@ -153,7 +169,7 @@ impl Table {
 
     /// Makes room for this many more rows of one column, and their bytes.
     pub(super) fn reserve(&mut self, rows: usize, bytes: usize) {
-        self.cells.reserve_exact(bytes);
+        Rc::make_mut(&mut self.cells).reserve_exact(bytes);
         self.ends.reserve_exact(rows);
         self.weights.reserve_exact(rows);
     }
@@ -173,7 +189,7 @@ impl Table {
     }
 
     pub(crate) fn has_null(&self) -> bool {
-        self.ends.iter().any(|end| end & NULL != 0)
+        *self.derived().has_null.get_or_init(|| self.ends.iter().fold(0, |bits, end| bits | end) & NULL != 0)
     }
 
     /// Appends a row. It must have one cell per column; `None` is null.
@@ -188,16 +204,15 @@ impl Table {
     /// Appends rows of a table that has as many columns.
     pub(super) fn append(&mut self, other: &Self, rows: Range<usize>) {
         let width = other.columns.len();
-        let offset = |row: usize| other.ends[..row * width].last().map_or(0, |end| end & !NULL);
-        let (from, to) = (offset(rows.start), self.cells.len() as u32);
-        self.cells.extend_from_slice(&other.cells[from as usize..offset(rows.end) as usize]);
+        let (from, to) = (other.offset(rows.start) as u32, self.cells.len() as u32);
+        Rc::make_mut(&mut self.cells).extend_from_slice(other.bytes_of(rows.clone()));
         self.ends.extend(other.ends[rows.start * width..rows.end * width].iter().map(|end| end - from + to));
         self.weights.extend_from_slice(&other.weights[rows]);
         self.derived.0.take();
     }
 
     fn push_cell(&mut self, cell: Option<&[u8]>) {
-        self.cells.extend_from_slice(cell.unwrap_or_default());
+        Rc::make_mut(&mut self.cells).extend_from_slice(cell.unwrap_or_default());
         self.ends.push(self.cells.len() as u32 | if cell.is_some() { 0 } else { NULL });
     }
 
@@ -248,6 +263,16 @@ impl Table {
             count += u32::from(start < end && (self.cells[start] == b' ' || self.cells[end - 1] == b' '));
         }
         count
+    }
+
+    /// The bytes of the cells of these rows, end to end.
+    pub(super) fn bytes_of(&self, rows: Range<usize>) -> &[u8] {
+        &self.cells[self.offset(rows.start)..self.offset(rows.end)]
+    }
+
+    /// Where a row's first cell starts.
+    fn offset(&self, row: usize) -> usize {
+        self.ends[..row * self.columns.len()].last().map_or(0, |end| (end & !NULL) as usize)
     }
 
     /// The bytes of all cells, end to end.
@@ -375,7 +400,7 @@ impl Table {
         bytes.extend(self.columns.iter().flat_map(|name| length(name.len()).into_iter().chain(name.bytes())));
         bytes.extend(self.weights.iter().flat_map(|weight| weight.thousandths().to_le_bytes()));
         bytes.extend(self.ends.iter().flat_map(|end| end.to_le_bytes()));
-        bytes.extend(&self.cells);
+        bytes.extend(&*self.cells);
         bytes.extend(self.notes.to_byte());
         bytes
     }
@@ -416,11 +441,11 @@ impl Table {
         bytes.truncate(cells.end);
         bytes.drain(..cells.start);
         bytes.shrink_to_fit();
-        Ok(Self { cells: bytes, ..table })
+        Ok(Self { cells: bytes.into(), ..table })
     }
 
     fn decode(bytes: &[u8]) -> Option<Self> {
-        Self::without_cells(bytes).map(|(table, cells)| Self { cells: bytes[cells].into(), ..table })
+        Self::without_cells(bytes).map(|(table, cells)| Self { cells: Rc::new(bytes[cells].into()), ..table })
     }
 
     /// Decodes all but the bytes of the cells, and returns where those are.
@@ -440,20 +465,25 @@ impl Table {
         name_columns(&mut columns, 1..);
         let (weights, rest) = rest.split_at_checked((rows as usize).checked_mul(8)?)?;
         let (ends, cells) = rest.split_at_checked((rows as usize).checked_mul(count as usize)?.checked_mul(4)?)?;
-        let weights = weights
-            .as_chunks()
-            .0
-            .iter()
-            .map(|weight| Weight::from_thousandths(u64::from_le_bytes(*weight)).min(Weight::MAX_SUM))
-            .collect();
-        let mut ends = ends.as_chunks().0.iter().map(|end| u32::from_le_bytes(*end)).collect::<Vec<_>>();
+        let (encoded_weights, encoded_ends) = (weights.as_chunks().0, ends.as_chunks().0);
+        let (mut weights, mut ends) = (vec![Weight::default(); encoded_weights.len()], vec![0; encoded_ends.len()]);
+        // In a build for size, plain loops are several times as fast as `collect`.
+        let max = Weight::MAX_SUM.thousandths();
+        for (weight, encoded) in weights.iter_mut().zip(encoded_weights) {
+            let thousandths = u64::from_le_bytes(*encoded);
+            *weight = Weight::from_thousandths(if thousandths < max { thousandths } else { max });
+        }
+        let (mut ordered, mut length) = (true, 0);
+        for (end, encoded) in ends.iter_mut().zip(encoded_ends) {
+            *end = u32::from_le_bytes(*encoded);
+            ordered &= length <= (*end & !NULL) as usize;
+            length = (*end & !NULL) as usize;
+        }
         if columns.is_empty() && rows > 0 {
             // Rows that are nothing but weights are records without a key.
             columns.push(String::new());
             ends = vec![NULL; rows as usize];
         }
-        let ordered = ends.windows(2).all(|ends| ends[0] & !NULL <= ends[1] & !NULL);
-        let length = ends.last().map_or(0, |end| (end & !NULL) as usize);
         let notes =
             cells.get(length..).and_then(|rest| ColumnNotes::from_byte(*rest.first().filter(|_| rest.len() == 1)?));
         let start = bytes.len() - cells.len();

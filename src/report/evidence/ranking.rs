@@ -18,7 +18,7 @@ use super::{
 use crate::{
     hash::Digest,
     order::OrderBy,
-    partitioner::{PartitionCount, Partitioner, Rule},
+    partitioner::{Divisor, PartitionCount, Partitioner, Rule},
     scenario::Seen,
 };
 
@@ -207,7 +207,7 @@ impl Ranking {
             let mut cache = DigestCache { serialized_keys, entries: Vec::new() };
             for &partitioner in &partitioners {
                 let digests = cache.digests(partitioner);
-                // Most partitioners end with `dividend % count`, which is `count.rest(dividend)`, so only that step is repeated for each
+                // Most partitioners end with `dividend % count`, so only that step is repeated for each
                 // count. `dividends` is `None` if this one ends differently or rejects a key.
                 let dividends: Option<Vec<u32>> =
                     digests.iter().map(|digest| partitioner.dividend((*digest)?)).collect();
@@ -215,7 +215,8 @@ impl Ranking {
                     let hypothesis = Hypothesis { partitioner, format: *format, count };
                     scores.push(match &dividends {
                         Some(dividends) => {
-                            sample.score(hypothesis, dividends.iter().map(|dividend| count.rest(*dividend)))
+                            let divisor = Divisor::new(count);
+                            sample.score(hypothesis, dividends.iter().map(|dividend| divisor.rest(*dividend)))
                         }
                         None => sample.score(
                             hypothesis,

@@ -9,7 +9,7 @@ use crate::{
     cache::{Budget, Resumable},
     judge::balance::is_beyond_chance,
     report::{MANY, Placements, kind::SkewKind},
-    scenario::{Keyed, Scenario, Table, TopicId},
+    scenario::{Keyed, Scenario, Table, TopicId, Weight},
 };
 
 /// A column that could be the record key, as listed in [`LoadReport::candidates`](super::LoadReport::candidates).
@@ -49,21 +49,7 @@ impl KeyCandidate {
 
 /// The candidates in file order; empty if the input has only one.
 pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budget) -> Resumable<Vec<KeyCandidate>> {
-    let mut all = Vec::new();
-    for table in scenario.data.candidates() {
-        let is_key = Rc::ptr_eq(table, &scenario.data);
-        let mut keyed = scenario.clone();
-        if !is_key {
-            (keyed.data, keyed.rows) = (Rc::clone(table), Rc::clone(table));
-            (keyed.a.keyed, keyed.b.keyed) = (Keyed::default(), Keyed::default());
-        }
-        let mut names = scenario.data.candidates().into_iter().map(|other| other.columns().concat());
-        all.push(KeyCandidate {
-            base: names.find(|name| table.extends(name)),
-            ..candidate(&keyed, table, is_key, id, budget)?
-        });
-    }
-    select_composite(&mut all);
+    let mut all = counted_columns(scenario, id, budget)?;
     let columns = scenario.data.columns();
     // Each column's keys are built anew, which only a small table can afford.
     if scenario.input.compares_columns && scenario.single && columns.len() > 1 && scenario.data.len() <= MANY {
@@ -88,14 +74,50 @@ pub(in crate::report) fn report(scenario: &Scenario, id: TopicId, budget: &Budge
     Ok(all)
 }
 
-/// Keeps a composite key only if it removes its first column's hot partition. It then replaces the unique ids, which keep no order.
-fn select_composite(all: &mut Vec<KeyCandidate>) {
-    let hot: Vec<_> = all.iter().filter(|one| one.is_hot == Some(true)).map(|one| one.column.clone()).collect();
-    let helps = |one: &KeyCandidate| {
-        one.base.as_ref().is_some_and(|base| hot.contains(base)) && one.is_hot == Some(false) && !one.is_unique
+/// The columns that the reader has counted. A composite key is kept only if it removes its first column's hot partition. It then replaces
+/// the unique ids, which keep no order.
+fn counted_columns(scenario: &Scenario, id: TopicId, budget: &Budget) -> Resumable<Vec<KeyCandidate>> {
+    let tables = scenario.data.candidates();
+    let is_key = |table: &Rc<Table>| Rc::ptr_eq(table, &scenario.data);
+    let base_of = |table: &Table| tables.iter().find(|other| table.extends(&other.columns().concat())).copied();
+    let evaluate = |table: &Rc<Table>| {
+        let mut keyed = scenario.clone();
+        if !is_key(table) {
+            (keyed.data, keyed.rows) = (Rc::clone(table), Rc::clone(table));
+            (keyed.a.keyed, keyed.b.keyed) = (Keyed::default(), Keyed::default());
+        }
+        let base = base_of(table).map(|base| base.columns().concat());
+        Ok(KeyCandidate { base, ..candidate(&keyed, table, is_key(table), id, budget)? })
     };
-    let has_composite = all.iter().any(helps);
-    all.retain(|one| one.is_key || if one.base.is_some() { helps(one) } else { !(has_composite && one.is_unique) });
+    let mut helpful = Vec::new();
+    for table in &tables {
+        if let Some(base) = base_of(table)
+            && evaluate(base)?.is_hot == Some(true)
+            && matches!(evaluate(table)?, KeyCandidate { is_hot: Some(false), is_unique: false, .. })
+        {
+            helpful.push(Rc::as_ptr(table));
+        }
+    }
+    // The keys of a column that is left out are not hashed.
+    let mut all = Vec::new();
+    for table in &tables {
+        let is_listed = match base_of(table) {
+            _ if is_key(table) => true,
+            Some(_) => helpful.contains(&Rc::as_ptr(table)),
+            None => helpful.is_empty() || !has_unique_values(table, budget)?,
+        };
+        if is_listed {
+            all.push(evaluate(table)?);
+        }
+    }
+    Ok(all)
+}
+
+/// Whether every non-null value of a complete column occurs once.
+fn has_unique_values(table: &Table, budget: &Budget) -> Resumable<bool> {
+    let mut values = table.sort(budget)?.iter().filter(|row| table.cell(**row as usize, 0).is_some());
+    let is_single = |row: Option<&u32>| row.is_some_and(|row| table.weight(*row as usize) == Weight::ONE);
+    Ok(!table.notes.is_incomplete && is_single(values.clone().next()) && is_single(values.next_back()))
 }
 
 /// The load of a scenario whose keys are in `table`.
