@@ -16,12 +16,9 @@ use super::{
     candidates::{ColumnNotes, Others},
     keyed::BETWEEN,
 };
-use crate::{
-    cache::{Budget, Cache, Job, Resumable},
-    hash::murmur2,
-    order::{Sorting, ascending},
-};
+use crate::{cache::Cache, hash::murmur2, order::ascending};
 
+mod by_weight;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) mod search;
 
@@ -284,29 +281,6 @@ impl Table {
     /// The traffic of the row at this zero-based index; 0 if it is out of range.
     pub fn weight(&self, row: usize) -> Weight {
         self.weights.get(row).copied().unwrap_or_default()
-    }
-
-    /// The zero-based row indexes by descending weight, with ties in input order. The order is computed once and cached.
-    pub(crate) fn by_weight(&self) -> &[u32] {
-        Budget::unlimited(|budget| self.sort(budget))
-    }
-
-    /// [`Self::by_weight`] within a budget.
-    pub(crate) fn sort(&self, budget: &Budget) -> Resumable<&[u32]> {
-        static SORT: Job<(), Sorting> = Job::with_cache_size(1);
-        let order = &self.derived().by_weight;
-        if order.get().is_none() {
-            let start = || {
-                budget.spend(self.len())?;
-                Ok(Sorting::descending(self.weights.iter().map(|weight| weight.thousandths())))
-            };
-            SORT.run((self.cache(), ()), budget, start, |sorting| {
-                budget.repeat(self.len(), || sorting.go_on())?;
-                order.get_or_init(|| core::mem::take(sorting).order());
-                Ok(())
-            })?;
-        }
-        Ok(order.get().map_or(&[], |order| order))
     }
 
     pub(crate) fn cache(&self) -> &Cache {

@@ -83,8 +83,8 @@ impl Json {
             };
             let is_wanted = |known: &String| {
                 known.len() == self.path.len() + name.len()
-                    && known.as_bytes().ends_with(&name)
-                    && known.as_bytes().starts_with(&self.path)
+                    && starts_with(&known.as_bytes()[self.path.len()..], &name)
+                    && starts_with(known.as_bytes(), &self.path)
             };
             if let Some(place) = self.names.iter().position(is_wanted) {
                 self.found[place] = Some(value);
@@ -103,6 +103,12 @@ impl Json {
             self.found.push(Some(value));
         }
     }
+}
+
+/// Whether the shorter text starts the other. Names are too short for a call to `memcmp` to pay.
+#[inline]
+fn starts_with(one: &[u8], other: &[u8]) -> bool {
+    one.iter().zip(other).all(|(one, other)| one == other)
 }
 
 /// The name and the value of one field. They refer to `text`.

@@ -262,7 +262,7 @@ impl Reader {
     fn row(&mut self, text: &[u8], last: bool, sink: &mut dyn Sink) -> Option<usize> {
         let line = self.line();
         // Before the fields are parsed, since a comment's quotes need not close.
-        if is_marked(text) && (self.dialect.comments.is_some() || self.dialect.form.is_json() && self.seeker.is_none())
+        if (self.dialect.comments.is_some() || self.dialect.form.is_json() && self.seeker.is_none()) && is_marked(text)
         {
             let len = self.marked_len(text, last)?;
             if len <= ROW_LIMIT && self.dialect.comments.is_none_or(|comments| comments.contains(&text[..len])) {
@@ -298,6 +298,10 @@ impl Reader {
                     let skip = overrun(content).or((!record.closed).then_some(Code::OpenQuote));
                     if record.is_multiline && skip.is_none() {
                         self.lines.pass(content);
+                    }
+                    if skip.is_none() && self.is_regular_row(line) {
+                        sink.row(line, self.cells.of(content));
+                        return Some(record.len);
                     }
                     (record.len, skip)
                 }
@@ -359,6 +363,13 @@ impl Reader {
             }
         }
         memchr2(b'\n', b'\r', text).or((last || text.len() > ROW_LIMIT).then_some(text.len()))
+    }
+
+    /// Whether [`Self::take`] would hand over the delimited fields in `cells` as they are, as it does for nearly every row.
+    #[inline]
+    fn is_regular_row(&self, line: u32) -> bool {
+        let has_width = self.width == Some(self.cells.count()) && self.cells.count() > 1;
+        has_width && line > 1 && !self.header && !self.dialect.is_padded && !self.cells.is_empty_row()
     }
 
     /// Hands over the fields of a row.

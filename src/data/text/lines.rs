@@ -46,6 +46,11 @@ impl Lines {
     }
 
     /// Whether this byte is, or belongs to, a line end.
+    #[expect(
+        clippy::inline_always,
+        reason = "run for each row of a large file, where a call takes as long as the work"
+    )]
+    #[inline(always)]
     const fn byte(&mut self, byte: u8) -> bool {
         let counts = match byte {
             b'\n' => !self.after_cr,

@@ -211,6 +211,9 @@ impl Report {
                 .table
                 .on_master(master, placements, |is_listed| ranked(rows, null_key_row, |row| is_listed[row])),
             _ => ALL.once((rows.cache(), query.first.clone()), budget, rows.len(), || {
+                if query.first.is_empty() && null_key_row.is_none() {
+                    return Ok(rows.by_weight().into());
+                }
                 let mut is_first = alloc::vec![false; rows.len()];
                 let mut ids = query.first.clone();
                 ids.retain(|id| is_first.get_mut(*id as usize).is_some_and(|seen| !core::mem::replace(seen, true)));
