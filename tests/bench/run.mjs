@@ -84,8 +84,6 @@ try {
 }
 
 const summary = [
-  ['[Chart three columns](#files) of a 100 MB CSV', files.events.ours.taken, 'duckdb-wasm', files.events.theirs.taken],
-  ['Count them in the CLI', cli.rows[1].ours, 'DuckDB', cli.rows[1].theirs],
   ['[Inspect a topic](#inspect)', inspect.one.milliseconds, 'kcat', inspect.kcat.milliseconds],
   ['[Load the page](#page-load) on a phone', paints.phone.live, 'a bare page', paints.bare.live],
   ...[64, 1000].map((count) => [`[Redraw](#charts) ${number(count)} partitions`, bars[count].ours.flushed, named('chart.js'), bars[count].theirs.flushed]),
