@@ -72,7 +72,6 @@ fn with_light_rows_sorted(weights: &[Weight]) -> (Vec<u32>, usize) {
 }
 
 /// The number of records, at most [`LIGHT_RECORDS`], and whether that is whole.
-#[expect(clippy::inline_always, reason = "run for each of a million keys, where a call takes as long as the work")]
 #[inline(always)]
 const fn capped_records(weight: Weight) -> (usize, bool) {
     const CAP: u32 = LIGHT_RECORDS * RECORD;
