@@ -375,7 +375,8 @@ for (const [where, link] of [["the example", "v1:"], ["an empty scenario", "v1:o
     await open(page, link);
     const row = (n) => `44445297${String(n % 3 ? n % 9973 : 7).padStart(8, "1")},2026-03-04T08:00:00,shop-${n % 499},1.50\n`;
     await give(page, "cards.csv", `card_number,paid_at,merchant,amount\n${Array.from({ length: 100_000 }, (_, n) => row(n)).join("")}`);
-    await expect(page.locator(".candidate .key")).toHaveText(["card_number", "merchant"], { timeout: 20_000 });
+    // One card has a third of the rows, so a composite key follows.
+    await expect(page.locator(".candidate .key")).toHaveText(["card_number", "merchant", "card_number+merchant"], { timeout: 20_000 });
     await expect(page.getByRole("radio", { name: /^merchant/ })).toBeChecked();
   });
 
