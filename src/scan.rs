@@ -69,6 +69,11 @@ fn of_block<const N: usize>(block: &[u8; BLOCK], ranges: [[u8; 2]; N]) -> u64 {
     marks
 }
 
+/// The same as the standard function, which takes one byte at a time in a build for size.
+pub(crate) fn is_ascii(text: &[u8]) -> bool {
+    Found::new(text, [[0x80, 0xff]]).next().is_none()
+}
+
 /// The positions of all bytes that are in one of `N` inclusive ranges. Ranges that are a type of their own are constants in the code.
 #[derive(Clone)]
 pub(crate) struct Found<'a, const N: usize, Ranges = [[u8; 2]; N]> {

@@ -9,6 +9,7 @@ use crate::{
     hash::Digest,
     key::{Format, KeyError},
     partitioner::{Divisor, PartitionCount, Placement, java},
+    scan::is_ascii,
 };
 
 /// The settings that decide the hashes of a table's keys.
@@ -78,7 +79,7 @@ impl Hashed {
         self.ways.resize(rows.end, HASHED);
         self.dividends.resize(rows.end, 0);
         // ASCII is the same bytes in UTF-8.
-        let is_plain = is_java && table.bytes_of(rows.clone()).is_ascii();
+        let is_plain = is_java && is_ascii(table.bytes_of(rows.clone()));
         for row in rows {
             let cell = table.cell(row, self.by.column);
             if let Some(key) = cell.filter(|key| is_plain || is_java && key.is_ascii()) {

@@ -19,6 +19,7 @@ use super::{
 use crate::{cache::Cache, hash::murmur2, order::ascending};
 
 mod by_weight;
+mod encoding;
 #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
 pub(crate) mod search;
 
@@ -97,10 +98,6 @@ pub struct Row {
 
 /// Marks a cell without a value, which is not the empty one.
 const NULL: u32 = 1 << 31;
-/// How a table begins that comes as bytes.
-const MAGIC: &[u8] = b"CPT1";
-/// How the encoding of candidate key columns begins.
-const CANDIDATES_MAGIC: &[u8] = b"CPC1";
 /// The maximum number of columns in a [`Table`] that is parsed from a link or from bytes.
 pub const MAX_COLUMNS: usize = 8;
 
@@ -252,6 +249,8 @@ impl Table {
     }
 
     /// The number of these rows whose first cell starts or ends with a space.
+    // A browser optimizes a small function sooner than its large caller.
+    #[inline(never)]
     pub(crate) fn count_padded(&self, rows: Range<usize>) -> u32 {
         let (mut count, width) = (0, self.columns.len());
         let end = |cell: usize| (self.ends[cell] & !NULL) as usize;
@@ -366,106 +365,6 @@ impl Table {
         }
         (first_of, kept)
     }
-
-    /// The inverse of [`from_bytes`](Self::from_bytes).
-    pub(crate) fn to_bytes(&self) -> Vec<u8> {
-        let length = |length: usize| (length as u32).to_le_bytes();
-        let mut bytes = [MAGIC, &length(self.columns.len()), &length(self.len())].concat();
-        bytes.extend(self.columns.iter().flat_map(|name| length(name.len()).into_iter().chain(name.bytes())));
-        bytes.extend(self.weights.iter().flat_map(|weight| weight.thousandths().to_le_bytes()));
-        bytes.extend(self.ends.iter().flat_map(|end| end.to_le_bytes()));
-        bytes.extend(&*self.cells);
-        bytes.extend(self.notes.to_byte());
-        bytes
-    }
-
-    /// Decodes the output of `data::Table::to_bytes`; `None` if the bytes are invalid or have more than [`MAX_COLUMNS`] columns.
-    ///
-    /// All numbers are little-endian. The parts are:
-    ///
-    /// - `CPT1`, then the number of columns and the number of rows (32 bits each)
-    /// - for each column, the length of its name (32 bits) and the name
-    /// - the weights in thousandths (64 bits each)
-    /// - row by row, the end offset of each cell (32 bits, with the highest bit set for null)
-    /// - the bytes of the cells
-    /// - optionally one byte with what the file reader found out about the key column
-    ///
-    /// [Candidate key columns](Self::from_candidates) are `CPC1`, the key's index, and each table after its length (32 bits each).
-    ///
-    /// ```
-    /// use copartition::scenario::Table;
-    /// assert_eq!(Table::from_bytes(b"key,1\n"), None);
-    /// ```
-    #[doc(hidden)]
-    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let Some(candidates) = bytes.strip_prefix(CANDIDATES_MAGIC) else { return Self::decode(bytes) };
-        let ((key, mut rest), mut tables) = (word(candidates)?, Vec::new());
-        while let Some((length, after)) = word(rest) {
-            let (table, after) = after.split_at_checked(length as usize)?;
-            tables.push(Self::decode(table)?);
-            rest = after;
-        }
-        Self::from_candidates(tables, key as usize)
-    }
-
-    /// Like [`Self::from_bytes`] for one table, but its cells stay in this allocation. Any other input is returned.
-    #[cfg(all(feature = "wasm", target_arch = "wasm32"))]
-    pub(crate) fn from_vec(mut bytes: Vec<u8>) -> Result<Self, Vec<u8>> {
-        let Some((table, cells)) = Self::without_cells(&bytes) else { return Err(bytes) };
-        bytes.truncate(cells.end);
-        bytes.drain(..cells.start);
-        bytes.shrink_to_fit();
-        Ok(Self { cells: bytes.into(), ..table })
-    }
-
-    fn decode(bytes: &[u8]) -> Option<Self> {
-        Self::without_cells(bytes).map(|(table, cells)| Self { cells: Rc::new(bytes[cells].into()), ..table })
-    }
-
-    /// Decodes all but the bytes of the cells, and returns where those are.
-    fn without_cells(bytes: &[u8]) -> Option<(Self, Range<usize>)> {
-        let (count, rest) = word(bytes.strip_prefix(MAGIC)?)?;
-        let (rows, mut rest) = word(rest)?;
-        if count as usize > MAX_COLUMNS {
-            return None;
-        }
-        let mut columns = Vec::new();
-        for _ in 0..count {
-            let (length, after) = word(rest)?;
-            let (name, after) = after.split_at_checked(length as usize)?;
-            columns.push(String::from_utf8_lossy(name).into_owned());
-            rest = after;
-        }
-        name_columns(&mut columns, 1..);
-        let (weights, rest) = rest.split_at_checked((rows as usize).checked_mul(8)?)?;
-        let (ends, cells) = rest.split_at_checked((rows as usize).checked_mul(count as usize)?.checked_mul(4)?)?;
-        let (encoded_weights, encoded_ends) = (weights.as_chunks().0, ends.as_chunks().0);
-        let (mut weights, mut ends) = (vec![Weight::default(); encoded_weights.len()], vec![0; encoded_ends.len()]);
-        // In a build for size, plain loops are several times as fast as `collect`.
-        let max = Weight::MAX_SUM.thousandths();
-        for (weight, encoded) in weights.iter_mut().zip(encoded_weights) {
-            let thousandths = u64::from_le_bytes(*encoded);
-            *weight = Weight::from_thousandths(if thousandths < max { thousandths } else { max });
-        }
-        let (mut ordered, mut length) = (true, 0);
-        for (end, encoded) in ends.iter_mut().zip(encoded_ends) {
-            *end = u32::from_le_bytes(*encoded);
-            ordered &= length <= (*end & !NULL) as usize;
-            length = (*end & !NULL) as usize;
-        }
-        if columns.is_empty() && rows > 0 {
-            // Rows that are nothing but weights are records without a key.
-            columns.push(String::new());
-            ends = vec![NULL; rows as usize];
-        }
-        let notes =
-            cells.get(length..).and_then(|rest| ColumnNotes::from_byte(*rest.first().filter(|_| rest.len() == 1)?));
-        let start = bytes.len() - cells.len();
-        let cells = if notes.is_some() { &cells[..length] } else { cells };
-        let whole = ends.last().is_none_or(|end| (end & !NULL) as usize == cells.len());
-        let table = Self { columns, ends, weights, notes: notes.unwrap_or_default(), ..Self::default() };
-        (ordered && whole).then_some((table, start..start + cells.len()))
-    }
 }
 
 impl FromIterator<Row> for Table {
@@ -491,10 +390,4 @@ pub(crate) fn name_columns(names: &mut [String], numbers: impl IntoIterator<Item
             names[place] = numbers.into_iter().find(|name| !names.contains(name)).unwrap_or_default();
         }
     }
-}
-
-/// The number at the beginning, and what stands behind it.
-fn word(bytes: &[u8]) -> Option<(u32, &[u8])> {
-    let (word, rest) = bytes.split_first_chunk()?;
-    Some((u32::from_le_bytes(*word), rest))
 }

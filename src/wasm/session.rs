@@ -1,7 +1,9 @@
 //! Reads links and evaluates them, in slices if they are large.
 
 use alloc::{boxed::Box, rc::Rc, string::String, sync::Arc, vec::Vec};
+use core::ops::Range;
 
+use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 
 use super::{Request, View};
@@ -51,11 +53,12 @@ impl Session {
     /// Sets input data that replaces the link's keys: typed lines, or a table encoded by the file parser. `None` restores the link's keys.
     ///
     /// Records with observed partitions may precede the data; see [`Given::from_bytes`].
-    pub fn give(&mut self, bytes: Option<Vec<u8>>) {
+    pub fn give(&mut self, bytes: Option<Uint8Array>) {
         self.attempt = None;
-        self.given = bytes.map(Table::from_vec).map_or_default(|table| match table {
-            Ok(table) => Given::of(Rc::new(table)),
-            Err(bytes) => Given::from_bytes(&bytes),
+        self.given = bytes.map_or_default(|bytes| {
+            let copy = |range: Range<usize>| bytes.subarray(range.start as u32, range.end as u32).to_vec();
+            let table = Table::from_parts(bytes.length() as usize, &copy);
+            table.map_or_else(|| Given::from_bytes(&bytes.to_vec()), |table| Given::of(Rc::new(table)))
         });
     }
 
