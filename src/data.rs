@@ -28,6 +28,7 @@
 //! ```
 
 mod aggregate;
+mod carry;
 mod counter;
 #[doc(hidden)]
 pub mod flag;

@@ -6,6 +6,7 @@ mod blocks;
 mod count;
 mod key;
 mod observed;
+mod rows;
 mod select;
 mod total;
 mod warnings;
@@ -47,6 +48,8 @@ pub struct Gatherer {
     sequencer: Sequencer,
     /// The first is the chosen columns'.
     counters: Vec<BlockCounter>,
+    /// Holds a block on its way to or from another gatherer.
+    ahead: BlockParser,
     form: Form,
     decodes_longs: bool,
 }
@@ -103,7 +106,8 @@ impl Gatherer {
             .unzip();
         let form = shape.form;
         let reader = Reader::new(Dialect { form, ..shape.dialect.clone() }, shape.width(), shape.header, names);
-        Self { sequencer: Sequencer::new(shape.encoding, reader, selectors), counters, form, decodes_longs: false }
+        let sequencer = Sequencer::new(shape.encoding, reader, selectors);
+        Self { ahead: sequencer.block_parser(), sequencer, counters, form, decodes_longs: false }
     }
 
     /// Seeds the hash table that finds duplicate rows. Call it before the first [`feed`](Self::feed).
@@ -140,6 +144,24 @@ impl Gatherer {
             let parser = self.sequencer.read(block);
             self.counters.iter_mut().for_each(|counter| counter.add(parser));
         }
+    }
+
+    /// Parses any chunk of the input for another gatherer with the same settings, and writes the result to `parsed`.
+    #[doc(hidden)]
+    pub fn parse_ahead(&mut self, chunk: &[u8], parsed: &mut Vec<u8>) {
+        parsed.clear();
+        self.ahead.parse(after_first_line(chunk).1);
+        self.ahead.carry(parsed);
+    }
+
+    /// Like [`feed`](Self::feed), with what [`parse_ahead`](Self::parse_ahead) has made of this chunk.
+    #[doc(hidden)]
+    pub fn feed_parsed(&mut self, chunk: &[u8], mut parsed: &[u8]) {
+        let (first_line, block) = after_first_line(chunk);
+        self.feed(first_line);
+        self.ahead.carry(&mut parsed);
+        self.sequencer.accept(block, &mut self.ahead);
+        self.counters.iter_mut().for_each(|counter| counter.add(&self.ahead));
     }
 
     /// The steps of [`feed`](Self::feed), for running them on several threads.
@@ -188,4 +210,9 @@ impl Gatherer {
     pub fn decoding_longs(self, decodes_longs: bool) -> Self {
         Self { decodes_longs, ..self }
     }
+}
+
+/// Splits a chunk after its first line feed, where a row is likely to start.
+fn after_first_line(chunk: &[u8]) -> (&[u8], &[u8]) {
+    chunk.split_at(memchr::memchr(b'\n', chunk).map_or(chunk.len(), |at| at + 1))
 }

@@ -9,6 +9,7 @@ mod index;
 use alloc::vec::Vec;
 use core::{hint::black_box, mem::take, ops::Range};
 
+use super::carry::{Carry, Wire};
 use crate::scenario::Weight;
 use hash::{Hasher, same};
 use index::Index;
@@ -65,6 +66,14 @@ impl<T: Copy> Entries<T> {
         self.ends.truncate(rows);
         self.values.truncate(rows);
         self.bytes.truncate(self.ends.last().map_or(0, |end| *end as usize));
+    }
+}
+
+impl<T: Carry + Copy + Default> Carry for Entries<T> {
+    fn carry(&mut self, wire: &mut impl Wire) {
+        self.bytes.carry(wire);
+        self.ends.carry(wire);
+        self.values.carry(wire);
     }
 }
 

@@ -6,7 +6,7 @@ use alloc::{
     vec::Vec,
 };
 
-use js_sys::Uint8Array;
+use js_sys::{ArrayBuffer, Uint8Array};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
@@ -43,6 +43,8 @@ pub struct Reader {
     others: Vec<Table>,
     /// What `sniff` was given. A parser from `fresh` has none.
     sniffed: Option<(Vec<u8>, String)>,
+    /// The last result of `parse_ahead`.
+    parsed: Vec<u8>,
 }
 
 #[wasm_bindgen]
@@ -118,6 +120,7 @@ impl Reader {
             compared: Vec::new(),
             others: Vec::new(),
             sniffed: None,
+            parsed: Vec::new(),
         }
     }
 
@@ -165,6 +168,28 @@ impl Reader {
     pub fn feed(&mut self, chunk: &[u8]) {
         if let Some(gatherer) = &mut self.gatherer {
             gatherer.feed(chunk);
+        }
+    }
+
+    /// Parses any chunk for another worker's `feedParsed`. The result is a view of `spare`, if it fits.
+    #[wasm_bindgen(js_name = parseAhead)]
+    pub fn parse_ahead(&mut self, chunk: &[u8], spare: Option<ArrayBuffer>) -> Uint8Array {
+        if let Some(gatherer) = &mut self.gatherer {
+            gatherer.parse_ahead(chunk, &mut self.parsed);
+        }
+        let length = self.parsed.len() as u32;
+        let buffer =
+            spare.filter(|spare| spare.byte_length() >= length).unwrap_or_else(|| ArrayBuffer::new(2 * length));
+        let out = Uint8Array::new_with_byte_offset_and_length(&buffer, 0, length);
+        out.copy_from(&self.parsed);
+        out
+    }
+
+    /// Like `feed`, with the result of another worker's `parseAhead` for this chunk.
+    #[wasm_bindgen(js_name = feedParsed)]
+    pub fn feed_parsed(&mut self, chunk: &[u8], parsed: &[u8]) {
+        if let Some(gatherer) = &mut self.gatherer {
+            gatherer.feed_parsed(chunk, parsed);
         }
     }
 

@@ -11,7 +11,7 @@ async function readFiles(page) {
     const text = "symbol,venue,count\nBBCA,IDX,24\nBBCA,,1\nBBCA,IDX,2\nTLKM\n";
     const shape = await reader.look(text);
     const table = await reader.read(text, { columns: [0, 1], weight: 2 });
-    const large = new Blob(Array.from({ length: 40 }, () => "BBCA,1\n".repeat(100_000)));
+    const large = new Blob(Array.from({ length: 80 }, () => "BBCA,1\n".repeat(100_000)));
     const told = [];
     let turns = 0;
     const timer = setInterval(() => turns++);
@@ -32,7 +32,7 @@ const expected = {
   proposal: { columns: [0], weight: 2 },
   said: { rowsRead: 3, rowsUnread: 1, distinct: 2, notes: [{ code: "too-few-fields", count: 1, lines: [5] }] },
   begin: [...Buffer.from("CPT1\x02\0\0\0\x02\0\0\0", "latin1")],
-  rowsRead: 4_000_000,
+  rowsRead: 8_000_000,
   reason: "enough",
   after: "lines",
 };
@@ -45,7 +45,9 @@ test("a worker reads files", { tag: ["@full", "@source"] }, async ({ page }) => 
   const read = await readFiles(page);
   expect(read).toMatchObject(expected);
   expect(read.told).toBeGreaterThan(0);
-  expect(modules.length).toBe(1);
+  // Each of the two large reads starts a helper, which may be ended before it is seen.
+  expect([2, 3]).toContain(modules.length);
+  await expect.poll(() => page.workers()).toEqual([]);
 });
 
 test("a worker lets go of a file that nobody waits for", async ({ page }) => {

@@ -16,7 +16,10 @@ mod totals;
 use std::{collections::BTreeMap, rc::Rc};
 
 use copartition::{
-    data::{Choice, Code, Encoding, Form, Gatherer, HEAD, Options, ROW_LIMIT, SPAN_LIMIT, Shape, Table, look, sniff},
+    data::{
+        Choice, Code, Encoding, Form, Gatherer, HEAD, Options, ROW_LIMIT, Reading, SPAN_LIMIT, Shape, Table, look,
+        sniff, warnings,
+    },
     scenario::{self, Given, Weight, link},
 };
 use proptest::collection::vec;
@@ -29,6 +32,28 @@ fn gather(file: &[u8], shape: &Shape, choice: &Choice, chunk: usize) -> Table {
         gatherer.feed(chunk);
     }
     gatherer.finish()
+}
+
+/// Nothing changes if a second gatherer parses two in three chunks, as the page's second worker does.
+#[track_caller]
+fn check_with_helper(file: &[u8], shape: &Shape, choice: &Choice, chunk: usize) {
+    let gatherer = || Gatherer::seeing(shape, choice, shape.sight().as_ref());
+    let ([mut alone, mut helped, mut second], mut parsed) = ([(); 3].map(|()| gatherer()), Vec::new());
+    alone.feed(file);
+    for (index, chunk) in file.chunks(chunk).enumerate() {
+        if index % 3 == 2 {
+            helped.feed(chunk);
+        } else {
+            second.parse_ahead(chunk, &mut parsed);
+            helped.feed_parsed(chunk, &parsed);
+        }
+    }
+    let [alone, helped] = [alone, helped].map(|gatherer| {
+        let (table, seen) = gatherer.finish_seeing();
+        let summary = Reading::of(shape, choice, &table).to_json();
+        (everything(&table), table.to_bytes(), seen.map(|seen| seen.to_bytes()), summary, warnings(shape, &table))
+    });
+    assert_eq!(helped, alone, "in chunks of {chunk}");
 }
 
 /// The cells of a row with `/` between them, null as `∅`, then `=` and the weight.
@@ -94,6 +119,9 @@ fn check_as(file: &[u8], shape: &Shape, choice: &Choice, expected: &[&str], expe
     for chunk in [1, 2, 3, 7] {
         let cut = gather(file, shape, choice, chunk);
         assert_eq!(everything(&cut), everything(&table), "in chunks of {chunk}");
+    }
+    for chunk in [5, 23, 400, usize::MAX] {
+        check_with_helper(file, shape, choice, chunk);
     }
     table
 }
@@ -637,6 +665,7 @@ proptest! {
             rest = after;
         }
         prop_assert_eq!(everything(&gatherer.finish()), everything(&whole));
+        check_with_helper(&file, &shape, &choice, cuts.iter().sum());
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 import { load } from '../base/files.js';
 import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/reader.js';
+import { chunksOf, rest, sendChunks } from './chunks.js';
 
 /**
  * What a person knows better about a file than can be found out.
@@ -32,10 +33,6 @@ import init, { Classified, Reader, RecordingReader, headLength } from '../pkg/re
  * @typedef {{rowsRead: number, rowsUnread: number, distinct: number, notes: Note[], bytes: Uint8Array, seen?: Uint8Array, reading: string} & Review} Table
  */
 
-/** So much is read at once: a few milliseconds. */
-const PIECE = 1 << 16;
-/** The most bytes that are taken from a file at a time. */
-const BUFFER_BYTES = 1 << 21;
 /** So many milliseconds lie between two reports of progress. */
 const TELL = 100;
 
@@ -80,41 +77,23 @@ export async function look(blob, known) {
   return shape;
 }
 
-// A timer would wait for four milliseconds each time.
-const rest = () =>
-  new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => {
-      port1.close();
-      resolve(undefined);
-    };
-    port2.postMessage(null);
-  });
+/** A reader that has begun with the wanted columns. @param {Blob} blob @param {Wanted} wanted */
+async function begun(blob, { columns, weight, sight, added, extended = [], known = {} }) {
+  const reader = await opened(blob, known);
+  // Keys that collide on purpose would make it crawl, were it known how they are hashed.
+  reader.seed(crypto.getRandomValues(new BigUint64Array(1))[0]);
+  if (sight) reader.see(sight.key, sight.partition, sight.offset, sight.time);
+  if (added) reader.compare(columns[0], Uint32Array.from(added));
+  for (const column of extended) reader.addComposite(column);
+  reader.begin(columns, weight, blob.size);
+  return reader;
+}
 
-/**
- * Reads a file into one buffer, which is quicker than a new one for each chunk. A chunk is valid until the next is read.
- * @param {Blob} blob
- * @returns {{read: () => Promise<{done: boolean, value?: Uint8Array}>, cancel: () => Promise<void>}}
- */
-function chunksOf(blob) {
-  if (typeof ReadableStreamBYOBReader === 'undefined') return blob.stream().getReader();
-  /** @type {ReadableStreamBYOBReader} */
-  let reader;
-  try {
-    reader = blob.stream().getReader({ mode: 'byob' });
-  } catch {
-    // In Safari, a file is no byte stream.
-    return blob.stream().getReader();
-  }
-  let buffer = new ArrayBuffer(Math.min(blob.size + 1, BUFFER_BYTES));
-  return {
-    async read() {
-      const chunk = await reader.read(new Uint8Array(buffer));
-      if (chunk.value) ({ buffer } = chunk.value);
-      return chunk;
-    },
-    cancel: () => reader.cancel(),
-  };
+/** Reads and parses chunks for the worker that counts this file. @param {Blob} blob @param {Wanted} wanted @param {MessagePort} port */
+export async function help(blob, wanted, port) {
+  const reader = await begun(blob, wanted);
+  await sendChunks(blob, port, (chunk, spare) => /** @type {import('./chunks.js').Bytes} */ (reader.parseAhead(chunk, spare)));
+  reader.free();
 }
 
 /**
@@ -124,43 +103,31 @@ function chunksOf(blob) {
  * @param {number} slice
  * @param {(progress: Progress) => void} progress
  * @param {AbortSignal} [signal]
+ * @param {MessagePort} [port] to a worker that helps
  * @returns {Promise<Table>}
  */
-export async function read(blob, { columns, weight, sight, added, extended = [], known = {} }, slice, progress, signal) {
-  const reader = await opened(blob, known);
-  // Keys that collide on purpose would make it crawl, were it known how they are hashed.
-  reader.seed(crypto.getRandomValues(new BigUint64Array(1))[0]);
-  if (sight) reader.see(sight.key, sight.partition, sight.offset, sight.time);
-  if (added) reader.compare(columns[0], Uint32Array.from(added));
-  for (const column of extended) reader.addComposite(column);
-  reader.begin(columns, weight, blob.size);
-  const stream = chunksOf(blob);
+export async function read(blob, wanted, slice, progress, signal, port) {
+  const reader = await begun(blob, wanted);
   let [bytes, rested, told] = [0, performance.now(), performance.now()];
   try {
-    for (;;) {
-      const { done, value } = await stream.read();
-      signal?.throwIfAborted();
-      if (done || !value) break;
-      for (let at = 0; at < value.length; at += PIECE) {
-        const piece = value.subarray(at, at + PIECE);
-        reader.feed(piece);
-        bytes += piece.length;
-        if (performance.now() - told >= TELL) {
-          progress({ bytes, of: blob.size, rows: reader.rows() });
-          told = performance.now();
-        }
-        if (performance.now() - rested >= slice) {
-          await rest();
-          signal?.throwIfAborted();
-          rested = performance.now();
-        }
+    for await (const { chunk, parsed } of chunksOf(blob, port, signal)) {
+      if (parsed) reader.feedParsed(chunk, parsed);
+      else reader.feed(chunk);
+      bytes += chunk.length;
+      if (performance.now() - told >= TELL) {
+        progress({ bytes, of: blob.size, rows: reader.rows() });
+        told = performance.now();
       }
+      if (performance.now() - rested >= slice) {
+        await rest();
+        rested = performance.now();
+      }
+      signal?.throwIfAborted();
     }
     const said = JSON.parse(reader.finish());
     const seen = reader.seen();
     return { ...said, ...JSON.parse(reader.review()), ...(seen && { seen }), reading: reader.reading(), bytes: reader.table() };
   } finally {
-    stream.cancel();
     reader.free();
   }
 }

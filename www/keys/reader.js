@@ -16,6 +16,9 @@ const SLICE = 8;
 /** A worker that has built a table of this size is ended, since WebAssembly never returns memory. */
 const LARGE_TABLE_BYTES = 1 << 24;
 
+/** A second worker takes about as long to start as the first takes to read this much. */
+const LARGE_FILE_BYTES = 1 << 24;
+
 const closed = () => new DOMException('closed', 'AbortError');
 
 /** @param {Source} source */
@@ -92,9 +95,24 @@ export class DataReader {
    */
   async read(source, wanted, course = {}) {
     const blob = blobOf(source);
-    const table = await this.#ask('read', blob, wanted, course);
+    const helper = blob.size >= LARGE_FILE_BYTES && navigator.hardwareConcurrency > 1 ? this.#help(blob, wanted) : null;
+    const table = await this.#ask('read', blob, wanted, course, helper ? [helper.port] : []).finally(helper?.end);
     if (table?.bytes.length >= LARGE_TABLE_BYTES && this.#waiting.size === 0) this.close();
     return table ?? (await import('./read.js')).read(blob, wanted, SLICE, course.progress ?? (() => {}), course.signal);
+  }
+
+  /**
+   * Starts a second worker that reads and parses a file while the first counts it. The first works alone until it is ready, or if it never is.
+   * @param {Blob} blob @param {import('./read.js').Wanted} wanted
+   */
+  #help(blob, wanted) {
+    const { port1, port2 } = new MessageChannel();
+    const helper = started();
+    helper.then((worker) => {
+      worker?.addEventListener('error', () => this.close(new Error('the worker ended')));
+      worker?.postMessage({ type: 'help', id: 0, blob, ...wanted }, [port1]);
+    });
+    return { port: port2, end: () => void helper.then((worker) => worker?.terminate()) };
   }
 
   /**
@@ -114,8 +132,9 @@ export class DataReader {
    * @param {Blob} blob
    * @param {Known | import('./read.js').Wanted | import('./unpack.js').Wanted} wanted
    * @param {Course} course
+   * @param {MessagePort[]} [ports]
    */
-  async #ask(type, blob, wanted, { progress, signal }) {
+  async #ask(type, blob, wanted, { progress, signal }, ports = []) {
     signal?.throwIfAborted();
     const starting = this.start();
     const worker = await starting;
@@ -132,7 +151,7 @@ export class DataReader {
       };
       this.#waiting.set(id, { resolve, reject, progress });
       signal?.addEventListener('abort', stop, { once: true });
-      worker.postMessage({ type, id, blob, ...wanted });
+      worker.postMessage({ type, id, blob, ...wanted }, ports);
     });
   }
 

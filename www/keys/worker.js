@@ -1,13 +1,13 @@
 // Reads files beside the page, so that it stays quick.
 
-import { detect, look, read, start } from './read.js';
+import { detect, help, look, read, start } from './read.js';
 import { unpack } from './unpack.js';
 
 /** @typedef {import('./read.js').Known} Known */
 /** @typedef {import('./unpack.js').Wanted} WantedSheet */
 /** @typedef {{type: 'unpack' | 'detect', id: number, blob: Blob} & WantedSheet} Unpack */
 /** @typedef {{type: 'look', id: number, blob: Blob} & Known} Look */
-/** @typedef {{type: 'read', id: number, blob: Blob} & import('./read.js').Wanted} Read */
+/** @typedef {{type: 'read' | 'help', id: number, blob: Blob} & import('./read.js').Wanted} Read */
 /** @typedef {{type: 'cancel', id: number}} Cancel */
 
 /**
@@ -27,8 +27,8 @@ const running = new Map();
 /** @param {Answer} answer @param {Transferable[]} [transfer] */
 const say = (answer, transfer = []) => self.postMessage(answer, { transfer });
 
-/** @param {Unpack | Look | Read} task */
-async function work({ type, id, blob, ...wanted }) {
+/** @param {Unpack | Look | Read} task @param {MessagePort} port between the worker that reads and one that helps, if there is one */
+async function work({ type, id, blob, ...wanted }, port) {
   const stop = new AbortController();
   running.set(id, stop);
   try {
@@ -38,9 +38,11 @@ async function work({ type, id, blob, ...wanted }) {
       say({ type: 'done', id, result: await detect(blob) });
     } else if (type === 'look') {
       say({ type: 'done', id, result: await look(blob, /** @type {Known} */ (wanted)) });
+    } else if (type === 'help') {
+      await help(blob, /** @type {import('./read.js').Wanted} */ (wanted), port);
     } else {
       const told = (/** @type {import('./read.js').Progress} */ progress) => say({ type: 'progress', id, progress });
-      const table = await read(blob, /** @type {import('./read.js').Wanted} */ (wanted), SLICE, told, stop.signal);
+      const table = await read(blob, /** @type {import('./read.js').Wanted} */ (wanted), SLICE, told, stop.signal, port);
       say({ type: 'done', id, result: table }, [table.bytes, table.seen].flatMap((part) => (part ? [part.buffer] : [])));
     }
   } catch (error) {
@@ -50,11 +52,11 @@ async function work({ type, id, blob, ...wanted }) {
   }
 }
 
-self.addEventListener('message', ({ data }) => {
+self.addEventListener('message', ({ data, ports }) => {
   /** @type {Unpack | Look | Read | Cancel} */
   const message = data;
   if (message.type === 'cancel') running.get(message.id)?.abort();
-  else work(message);
+  else work(message, ports[0]);
 });
 
 say({ type: 'ready' });

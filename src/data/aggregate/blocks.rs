@@ -8,7 +8,12 @@ use alloc::vec::Vec;
 use core::mem::swap;
 
 use super::{count::Count, select::Selector, total::Tail};
-use crate::data::{format::reader::Reader, model::Encoding, text::decode::Decoder};
+use crate::data::{
+    carry::{Carry, Wire},
+    format::reader::Reader,
+    model::Encoding,
+    text::decode::Decoder,
+};
 
 /// Parses a block ahead of its turn, and holds its rows until they are counted.
 #[doc(hidden)]
@@ -30,6 +35,14 @@ impl BlockParser {
         if self.is_splittable {
             self.reader.restart();
             self.read(|reader, selectors| reader.feed(block, selectors));
+        }
+    }
+
+    /// Sends the parsed block to a parser with other memory, or receives it.
+    pub(super) fn carry(&mut self, wire: &mut impl Wire) {
+        if self.is_splittable {
+            self.reader.carry_position(wire);
+            self.selectors.iter_mut().for_each(|selector| selector.rows.carry(wire));
         }
     }
 

@@ -5,7 +5,8 @@ use core::ops::Range;
 
 use super::{
     observed::Partitions,
-    select::{ExceptionKind, Remarks, Rows, binary_key},
+    rows::{ExceptionKind, Remarks, Rows},
+    select::binary_key,
     total::{Tail, TotalRow},
     warnings,
 };

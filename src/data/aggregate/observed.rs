@@ -8,6 +8,7 @@ use core::convert::Infallible;
 
 use crate::{
     data::{
+        carry::{Carry, Wire},
         counter::{Counter, Entries, Tally},
         model::composite,
         table::{NULL, TABLE_LIMIT, Table, remove},
@@ -42,6 +43,13 @@ impl Tally for Records {
     }
 }
 
+impl Carry for Records {
+    fn carry(&mut self, wire: &mut impl Wire) {
+        self.weight.carry(wire);
+        self.spans.carry(wire);
+    }
+}
+
 /// The records of a block that have a partition, in the order of the input.
 #[derive(Clone)]
 pub(super) struct Observations {
@@ -53,6 +61,13 @@ pub(super) struct Observations {
     pairs: Entries<Records>,
     /// The first partition that is no number.
     unread: Option<String>,
+}
+
+impl Carry for Observations {
+    fn carry(&mut self, wire: &mut impl Wire) {
+        self.pairs.carry(wire);
+        self.unread.carry(wire);
+    }
 }
 
 impl Observations {

@@ -3,10 +3,13 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{key::KeyDecoder, observed::Observations};
+use super::{
+    key::KeyDecoder,
+    observed::Observations,
+    rows::{Exception, ExceptionKind, Remarks, Rows},
+};
 use crate::{
     data::{
-        counter::Entries,
         format::reader::Sink,
         model::{Choice, Code, Form, Shape, Sight, Style, composite},
         table::NULL,
@@ -18,56 +21,6 @@ use crate::{
     },
     scenario::{Weight, keyed::BETWEEN},
 };
-
-/// The rows of a block, in the order of the input.
-#[derive(Clone, Default)]
-pub(super) struct Rows {
-    /// Each row's key in the [table](crate::data::Table), and its weight.
-    pub keys: Entries<Weight>,
-    /// Each row's line.
-    pub lines: Vec<u32>,
-    pub exceptions: Vec<Exception>,
-    pub observed: Option<Observations>,
-}
-
-/// Anything but a row that is simply counted.
-#[derive(Clone, Copy)]
-pub(super) struct Exception {
-    /// The number of rows before it.
-    pub position: usize,
-    pub line: u32,
-    pub kind: ExceptionKind,
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum ExceptionKind {
-    /// A line that was never meant to be a row.
-    Skipped,
-    /// A diagnostic without a row.
-    Note(Code),
-    /// The row at this position.
-    Row(Remarks),
-}
-
-/// What sets a row apart.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Remarks {
-    /// Whether its only cell is null.
-    pub is_null: bool,
-    /// Whether it takes an earlier row back, in a changelog.
-    pub is_retraction: bool,
-    weight: Option<Code>,
-    missing: Option<Code>,
-    null_text: Option<Code>,
-    other_bytes: Option<Code>,
-    cut: Option<Code>,
-}
-
-impl Remarks {
-    pub(super) fn codes(self) -> impl Iterator<Item = Code> {
-        [self.weight, self.missing, self.null_text, self.other_bytes, self.cut].into_iter().flatten()
-    }
-}
 
 #[derive(Clone)]
 struct Column {

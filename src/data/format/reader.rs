@@ -21,6 +21,7 @@ use super::{
     values::{Found, Values},
 };
 use crate::data::{
+    carry::{Carry, Wire},
     model::{Code, Dialect, Form, ROW_LIMIT, SPAN_LIMIT},
     text::{
         banner::{is_banner, is_certain_banner},
@@ -175,6 +176,14 @@ impl Reader {
         self.held.clone_from(&other.held);
         self.skips = other.skips;
         offset
+    }
+
+    /// Carries what [`Self::append`] needs of the other reader.
+    pub(crate) fn carry_position(&mut self, wire: &mut impl Wire) {
+        self.inner_empty.carry(wire);
+        self.lines.carry(wire);
+        self.held.carry(wire);
+        self.skips.carry(wire);
     }
 
     pub(crate) fn feed(&mut self, mut text: &[u8], sink: &mut dyn Sink) {

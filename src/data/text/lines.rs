@@ -1,5 +1,7 @@
 //! Where in a text the reader is.
 
+use crate::data::carry::{Carry, Wire};
+
 /// Counts line ends: LF, CRLF, CR.
 #[derive(Clone, Default)]
 pub(crate) struct Lines {
@@ -9,6 +11,16 @@ pub(crate) struct Lines {
     in_line: bool,
     /// The number of empty lines that the reader has not handled yet.
     pub(crate) empty: u32,
+}
+
+impl Carry for Lines {
+    fn carry(&mut self, wire: &mut impl Wire) {
+        let Self { passed, after_cr, in_line, empty } = self;
+        passed.carry(wire);
+        after_cr.carry(wire);
+        in_line.carry(wire);
+        empty.carry(wire);
+    }
 }
 
 impl Lines {

@@ -56,11 +56,13 @@ export class Reader {
     addComposite(column: number): void;
     begin(columns: Uint32Array | number[], weight: number | null | undefined, size: number): void;
     compare(key: number, added: Uint32Array | number[]): void;
+    feedParsed(chunk: Uint8Array | number[], parsed: Uint8Array | number[]): void;
     feed(chunk: Uint8Array | number[]): void;
     finish(): string;
     fresh(): Reader;
     isSniffedFrom(head: Uint8Array | number[], settings: string): boolean;
     constructor(head: Uint8Array | number[], form: string, header?: boolean | null);
+    parseAhead(chunk: Uint8Array | number[], spare?: ArrayBuffer | null): Uint8Array;
     reading(): string;
     review(): string;
     rows(): number;
@@ -97,7 +99,7 @@ export class Session {
     [Symbol.dispose](): void;
     evaluate(link: string, listed: number): View;
     giveRecording(bytes?: Uint8Array | number[] | null): void;
-    give(bytes?: Uint8Array | number[] | null): void;
+    give(bytes?: Uint8Array | null): void;
     constructor();
     prepare(link: string, rows: number, listed: number): boolean;
     whole(link: string): View;

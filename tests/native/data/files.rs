@@ -42,6 +42,9 @@ fn check(cases: &[(&str, &[u8], &str, &[&str])]) {
                 "{name} by {size}"
             );
         }
+        for size in [23, 400, usize::MAX] {
+            super::check_with_helper(text, &shape, &shape.proposal(), size);
+        }
         if (said(&reading, &table).as_str(), rows(&table))
             != (expected, expected_rows.iter().map(|row| (*row).into()).collect())
         {
