@@ -155,7 +155,7 @@ Compare ratios, since times depend on the machine; on a busy one, ratios vary by
 
 ${table(['100 MB of', 'columns', 'page, ms', 'duckdb-wasm, ms', 'speedup', 'MiB'], pageRows)}
 
-A fresh page is timed from the drop to the rendered charts of its candidate keys, including the start of its worker, which begins with the drag some 50 ms earlier. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
+A fresh page is timed from the drop to the rendered charts of its candidate keys, including its workers' start. The first starts with the drag, some 50 ms earlier. ${named('@duckdb/duckdb-wasm')} is already running, is told the schema, and returns the top 1,000 keys. It cannot read JSON without downloading an extension.
 
 ${table(['100 MB of', 'columns', 'CLI, ms', 'DuckDB, ms', 'speedup', 'MiB'], cliRows)}
 
