@@ -55,6 +55,22 @@ async function look(links) {
   return JSON.stringify(seen);
 }
 
+/** Runs in the page: the distinct keys and the warning for a file that is large enough for two workers. */
+async function readLargeFile() {
+  await customElements.whenDefined("co-partition");
+  const element = document.querySelector("co-partition");
+  await element.settled;
+  const row = (n) => (n === 1_900_000 ? "cut\n" : `"customer ${n % 30_011}${n % 30_011 < 900 ? "\nb" : ""}",1\n`);
+  const transfer = new DataTransfer();
+  transfer.items.add(new File(["key,count\n", Array.from({ length: 2_000_000 }, (_, n) => row(n)).join("")], "keys.csv"));
+  const changed = new Promise((resolve) => element.addEventListener("cp-change", resolve, { once: true }));
+  const input = Object.assign(element.shadowRoot.querySelector('input[type="file"]'), { files: transfer.files });
+  input.dispatchEvent(new Event("change", { bubbles: true }));
+  await changed;
+  await element.settled;
+  return JSON.stringify([element.report.keys.distinct, element.shadowRoot.querySelector(".inputwarnings").textContent]);
+}
+
 /** What has to be ended, the last first. */
 const ends = [];
 
@@ -171,6 +187,12 @@ try {
     if (process.argv.length > 2 && !process.argv.includes(name)) continue;
     const driver = await engine();
     await driver.resize(...SCREENS[1]);
+    await driver.go(`${url}#v1:origin=own&topics=1&a=12&panel=load&rows=&lang=en`);
+    const [distinct, warning] = await driver.run(readLargeFile);
+    assert.equal(distinct, 30_011);
+    // The header, 1,900,000 rows, and the second lines of 64 × 900 of them come before it.
+    assert.match(warning, /^1 row rejected.* 1,957,602\b/);
+    console.log(`${name} reads a large file.`);
     for (const code of figures.slice(0, 2)) await typesDuringSwap(driver, process.env.SITE ?? "www", code);
     console.log(`${name} keeps a word that is typed while the engine arrives.`);
     for (const [width, height] of SCREENS) {
