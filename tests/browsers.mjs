@@ -92,7 +92,9 @@ function started(command, args, has) {
 async function inChromium(url) {
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: process.getuid?.() === 0 ? ["--no-sandbox"] : [] });
   ends.push(() => browser.close());
-  const page = await browser.newPage({ viewport: { width: 1024, height: 768 } });
+  // The window's height decides what a chart has room for, and so its legend.
+  const [width, height] = SCREENS.at(-1);
+  const page = await browser.newPage({ viewport: { width, height } });
   await page.goto(url);
   const expected = JSON.parse(await page.evaluate(look, LINKS.join(" ")));
   return { expected, figures: await copyFigures(await browser.newPage(), url) };
