@@ -43,7 +43,7 @@ pub(crate) trait Carry: Sized {
 macro_rules! numbers {
     ($($number:ty),+) => {$(
         impl Carry for $number {
-                    fn carry(&mut self, wire: &mut impl Wire) {
+            fn carry(&mut self, wire: &mut impl Wire) {
                 wire.pass(bytemuck::bytes_of_mut(self));
             }
 
