@@ -38,6 +38,11 @@ pub fn check() -> Result {
     ))
 }
 
+/// Checks that the fuzz targets' own lock file has the library's current dependencies.
+pub fn check_lockfile() -> Result {
+    project::run(&mut cargo("tree --locked --depth 0 --manifest-path tests/fuzz/Cargo.toml"))
+}
+
 /// Runs each parser for its part of the minutes; the first input that breaks one is kept, and named at the end of its run.
 pub fn run(minutes: &str) -> Result {
     let minutes: u64 = minutes.parse().map_err(|_| format!("`{minutes}` is no number of minutes"))?;

@@ -69,6 +69,7 @@ const LINTS: &[Step] = &[
     step("lint", FULL, |_| lint::scripts()).needs(|_| vec![NODE]),
     step("compat", FULL, |_| lint::compat()).needs(|_| vec![NODE]),
     step("core", FULL, |_| lint::core()),
+    step("lockfile", FULL, |_| fuzz::check_lockfile()),
     step("clippy", FULL, |_| lint::clippy()).needs(|_| [INSPECT, &[WASM_TARGET]].concat()),
     step("features", FULL, |_| lint::features()),
     step("docs", FULL, |_| lint::docs()),
