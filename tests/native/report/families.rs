@@ -234,6 +234,15 @@ fn a_command_with_an_unlisted_name_is_renamed_like_its_family() {
     assert_eq!(evaluate(&keys, "redis.command=MGET%20user:zed:cart%20user:zed:name").answer.id, "answered");
 }
 
+#[test]
+fn a_key_whose_suggested_name_is_taken_keeps_its_name() {
+    let keys = "0.26 0.bd 0.dd 0.reports 1.1 1.da 2.reports 2.video {1}.1 {26}.1 {bd}.1 {da}.1 {reports}.1 {video}.1";
+    let report = evaluate(&keys.split(' ').map(String::from).collect::<Vec<_>>(), "");
+    assert_eq!(["1.1", "1.da"].map(|key| new_names(&report)[key].clone()), ["1.1", "{1}.da"]);
+    assert_eq!((tagging(&report).collisions, tagging(&report).split), (1, 1));
+    assert!(text(&report).contains("1.1 would overwrite {1}.1."));
+}
+
 /// A few random templates, each filled with some of the same few values, so that families overlap in many ways.
 fn key_lists() -> impl Strategy<Value = Vec<String>> {
     let part = select(
@@ -268,10 +277,13 @@ proptest! {
             let first = *slots_by_old_tag.entry(&key[hashed_range(key.as_bytes())]).or_insert_with(|| slot_of(key));
             prop_assert_eq!(first, slot_of(key), "{}", key);
         }
-        prop_assert_eq!(tagging(&report).split, 0);
+        // Only a key whose new name is taken may stay apart from its group.
+        let collisions = tagging(&report).collisions;
+        prop_assert!(tagging(&report).split <= collisions);
         for group in tagging(&report).rows.iter().chain(rows(&report).iter().filter_map(|row| row.group.as_ref())) {
+            prop_assert!(group.slot.is_some() || collisions > 0);
             for member in &group.members {
-                prop_assert_eq!(group.slot, Some(slot_of(&keys[member.id as usize])));
+                prop_assert_eq!(group.slot.unwrap_or(member.slot), slot_of(&keys[member.id as usize]));
             }
         }
     }
