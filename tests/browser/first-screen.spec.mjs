@@ -175,6 +175,17 @@ test('further controls follow the chart, and return on a wide screen', { tag: '@
   await expect(page.locator('.charts .companion')).toHaveCount(3);
 });
 
+test('the key families follow the chart, and precede it on a wide screen', async ({ page }) => {
+  const rows = Array.from({ length: 20 }, (_, n) => `cart:${100 + n};user:${100 + n}`).join(';');
+  await open(page, `v1:origin=own&topics=1&panel=redis&rows=${rows}`, false);
+  await fits(page, 'redis');
+  const top = async (locator) => (await locator.boundingBox()).y;
+  const [chart, table] = [page.locator('.main-chart canvas'), page.getByRole('table', { name: 'Key families' })];
+  expect(await top(table)).toBeGreaterThan(await top(chart));
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect.poll(async () => (await top(table)) < (await top(chart))).toBe(true);
+});
+
 test('a file that cannot be read says so on the start screen', { tag: '@full' }, async ({ page }) => {
   await open(page, `v1:${NEW}`, false);
   await page.locator('input[type="file"]').setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.of() });

@@ -13,7 +13,7 @@ export class RedisBar {
   #command;
   #try;
   #wantsCommand = false;
-  /** On a phone: the command and the masters. */
+  /** On a phone: the key families, the command and the masters. */
   further = el('div', { class: 'redis-bar' });
 
   /** @param {import('../element/controller.js').Context} context @param {import('./redis-command.js').RedisCommand} command */
@@ -37,9 +37,10 @@ export class RedisBar {
     return [this.#command.element, this.#prefixes.reading, this.#try, this.#switch.masters, this.#command.issue];
   }
 
-  /** Keeps only the switch and its parts, and moves the rest to `holder`; `null` moves it back. @param {HTMLElement | null} holder */
+  /** Keeps only the switch, and moves the rest to `holder`; `null` moves it back. @param {HTMLElement | null} holder */
   split(holder) {
     if (this.further.parentNode === holder) return;
+    this.#switch.moveFamilies(holder && this.further);
     (holder ? this.further : this.element).append(...this.#movable);
     if (holder) holder.append(this.further);
     else this.further.remove();

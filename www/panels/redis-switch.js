@@ -57,6 +57,12 @@ export class RedisSwitch {
     this.element = el('div', { class: 'redis-bar' }, this.#tags, this.#families.element, this.#note, this.masters);
   }
 
+  /** Moves the table of key families to `holder`, or with `null` back to the switch. @param {HTMLElement | null} holder */
+  moveFamilies(holder) {
+    if (holder) holder.append(this.#families.element);
+    else this.#tags.after(this.#families.element);
+  }
+
   #useInTransaction() {
     const { edit, tagTarget } = this.#actions;
     edit(COMMAND, tagTarget()?.transaction ?? '');
