@@ -75,12 +75,12 @@ for (const [what, links] of [
       // Lag's rates have a further row, of 32 px.
       const rates = name === "lag" ? 1 : 0;
       expect.soft(rows, `rows of controls: ${link}`).toBeLessThanOrEqual(1 + rates);
-      // These two show a diagram in HTML.
       const hasCards = link.includes("load.columns=all");
-      expect.soft(charts.length, link).toBe(["trace", "producer"].includes(name) ? 0 : hasCards ? 3 : name === "alignment" ? 2 : 1);
+      // Trace shows a diagram in HTML.
+      expect.soft(charts.length, link).toBe(name === "trace" ? 0 : hasCards ? 3 : name === "alignment" ? 2 : 1);
       // Above a view's own controls, the topic bar takes its 58 px from the chart. A diagnosis also has its next step open.
-      // Redis is only as high as its rows, and a card has its own text.
-      const least = link.includes("observed=") ? 180 : name === "records" || name === "redis" || hasCards ? 252 : rows > 0 ? 340 - 58 : 320;
+      // Redis is only as high as its rows, Producer has its ranking, and a card has its own text.
+      const least = link.includes("observed=") ? 180 : ["records", "redis", "producer"].includes(name) || hasCards ? 252 : rows > 0 ? 340 - 58 : 320;
       for (const [index, { height, bottom }] of charts.entries()) {
         // The matrix shares its room with the matches by count.
         expect.soft(height, `height: ${link}`).toBeGreaterThanOrEqual(name === "alignment" ? [200, 90][index] : least - 32 * rates);
