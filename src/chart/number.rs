@@ -49,6 +49,11 @@ pub fn keys(keys: u32, labels: &Labels) -> String {
     fill(if keys == 1 { labels.keys_one() } else { labels.keys_many() }, &count(keys, labels))
 }
 
+/// `1 partition`, `12 partitions`.
+pub fn partitions(number: u32, labels: &Labels) -> String {
+    fill(if number == 1 { labels.partitions_one() } else { labels.partitions_many() }, &count(number, labels))
+}
+
 /// `1 more partition`, `12 more partitions`.
 pub fn more_partitions(number: u32, labels: &Labels) -> String {
     fill(if number == 1 { labels.one_more_partition() } else { labels.more_partitions() }, &count(number, labels))

@@ -5,7 +5,7 @@ use alloc::string::String;
 use super::{number, scene::Font, side::Side};
 use crate::{
     report::Report,
-    text::{Labels, distinct, labels::fill_all},
+    text::{Labels, distinct},
 };
 
 fn name(report: &Report, side: Side) -> &str {
@@ -25,8 +25,7 @@ pub(super) fn title(report: &Report, side: Side, font: Font, width: f64, title: 
 
 /// `notifications, 8 partitions`.
 pub(super) fn with_count(report: &Report, side: Side, labels: &Labels) -> String {
-    let count = number::count(report.settings.topic(side.topic()).partitions, labels);
-    fill_all(labels.topic_partitions(), &[("topic", name(report, side)), ("n", &count)])
+    [name(report, side), &number::partitions(report.settings.topic(side.topic()).partitions, labels)].join(", ")
 }
 
 /// Both names on one line. Each gets half of the width, or all that the other leaves.

@@ -23,9 +23,8 @@ pub(super) fn topics_subject(voice: &Voice) -> String {
 /// A topic's name, partition count and client, and its key format and key columns where they matter.
 pub(super) fn topic_subject(voice: &Voice, topic: &TopicSettings) -> String {
     let Voice { report: Report { settings, .. }, words, .. } = voice;
-    let heading =
-        voice.message_with("chart.topicPartitions", &values![topic = voice.topic_name(topic), n = topic.partitions]);
-    let mut parts = Vec::from([heading.plain(), names::client(&topic.client, words)]);
+    let count = voice.count_if_any("say.partitions", topic.partitions);
+    let mut parts = Vec::from([voice.topic_name(topic), count.plain(), names::client(&topic.client, words)]);
     let any_format_is_not_text = [&settings.a, &settings.b].iter().any(|topic| topic.format != Format::Text);
     if any_format_is_not_text {
         parts.push(names::format(topic, words));

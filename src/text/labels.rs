@@ -61,8 +61,6 @@ labels! {
     fair = "fair",
     /// The title of a topic's partition axis: `partition of {topic}`.
     partition_of = "partitionOf",
-    /// A topic with its partition count: `{topic}, {n} partitions`.
-    topic_partitions = "topicPartitions",
     /// The heading of the consumer column: `consumer`.
     #[doc(alias = "consumer")]
     member = "member",
@@ -119,6 +117,8 @@ labels! {
     store_range = "storeRange",
     /// The name of several partitions that are folded into one box, with their numbers as `{n}`: `partitions {n}`.
     partition_range = "partitionRange",
+    /// A single partition: `{n} partition`.
+    partitions_one = "partitionsOne",
     /// A number of partitions: `{n} partitions`.
     partitions_many = "partitionsMany",
     /// The title of a join's state in [`Chart::Records`](crate::chart::Chart::Records), if each consumer has one store: `memory of each consumer`.

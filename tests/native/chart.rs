@@ -773,6 +773,31 @@ fn texts(chart: Chart, report: &Report, look: &Look) -> Vec<(String, [f64; 4])> 
 }
 
 #[test]
+fn producers_are_named_with_the_settings_that_differ() {
+    for (settings, names) in [
+        ("b=8", ["Java, 6 partitions", "Java, 8 partitions"]),
+        ("b=1", ["Java, 6 partitions", "Java, 1 partition"]),
+        ("b=6&b.format=json", ["Java, text", "Java, json"]),
+        ("b=6&b.client=sarama-hash", ["Java", "Sarama"]),
+    ] {
+        let report = reported(&format!("v1:panel=producer&a.seen=BBCA+0;ANTM+1;ASII+2&{settings}"), None);
+        for (width, names) in [(PAGE, &names[..]), (PHONE, &names[1..])] {
+            let texts = texts(Chart::Producer, &report, &Told("").look(Chart::Producer, width));
+            let is_name = |text: &&str| text.starts_with("Java") || text.starts_with("Sarama");
+            let drawn: Vec<_> = texts.iter().map(|(text, _)| text.as_str()).filter(is_name).collect();
+            assert_eq!(drawn, names, "{settings}");
+        }
+    }
+}
+
+#[test]
+fn a_single_partition_is_named_in_the_singular() {
+    let texts = texts(Chart::Matrix, &reported("v1:a=1&b=2", None), &Told("").look(Chart::Matrix, PAGE));
+    let counts: BTreeSet<_> = texts.iter().filter_map(|(text, _)| Some(text.split_once(", ")?.1)).collect();
+    assert!(counts.is_superset(&["1 partition", "2 partitions"].into()), "{counts:?}");
+}
+
+#[test]
 fn consumers_have_names_or_numbers_under_a_heading() {
     for text in ["v1:members=3", "v1:members=3&join=none", "v1:members=3&a=100"] {
         let names = |width| {

@@ -1,6 +1,9 @@
 //! Bands from the partition in which records were observed to the one that a client computes. A level band is a match.
 
-use alloc::{string::ToString, vec};
+use alloc::{
+    string::{String, ToString},
+    vec,
+};
 
 use super::{Heading, LINE};
 use crate::{
@@ -14,7 +17,10 @@ use crate::{
         client_names::title,
         evidence::{Against, Found},
     },
-    text::{labels::fill_all, shorten},
+    text::{
+        labels::{Labels, fill_all},
+        shorten,
+    },
 };
 
 /// A narrower chart has only the last comparison, which is with the other topic if there is one.
@@ -34,17 +40,31 @@ pub(super) fn draw(pen: &mut Pen, area: Rect, topic: &str, found: &Found) {
     let pitch = (area.width + GAP) / shown.len() as f64;
     for (index, against) in shown.iter().enumerate() {
         let part = Rect { x: area.x + pitch * index as f64, width: pitch - GAP, ..area };
-        draw_headings(pen, part, topic, against, found.records_with_key);
+        draw_headings(pen, part, topic, against, found);
         draw_bands(pen, Rect::snapped(part.x, 2.0 * LINE, part.width, area.height - 2.0 * LINE - 1.0), against);
     }
 }
 
-fn draw_headings(pen: &mut Pen, area: Rect, topic: &str, against: &Against, records: u32) {
+/// The client, with the settings in which the comparisons differ.
+fn producer_name(against: &Against, all: &[Against], labels: &Labels) -> String {
+    let mut parts = vec![title(&against.client)];
+    if all.iter().any(|other| other.partitions != against.partitions) {
+        parts.push(number::partitions(against.partitions, labels));
+    }
+    if all.iter().any(|other| other.format != against.format) {
+        parts.push(against.format.id().into());
+    }
+    parts.join(", ")
+}
+
+fn draw_headings(pen: &mut Pen, area: Rect, topic: &str, against: &Against, found: &Found) {
+    let records = found.records_with_key;
     let (labels, ink, y) = (&pen.look.labels, pen.theme.ink2, 1.5 * LINE);
     let [n, m] = [against.explained, records].map(|count| number::count(count, labels));
     let result = fill_all(labels.n_of_m(), &[("n", &n), ("m", &m)]);
     let is_match = Some(against.explained == records);
-    Heading { client: &title(&against.client), remark: "", result: &result, is_match }.draw(pen, area);
+    let client = producer_name(against, &found.against, labels);
+    Heading { client: &client, remark: "", result: &result, is_match }.draw(pen, area);
     let room = Font::LABEL.columns_in(area.width - Font::LABEL.text_width(labels.computed()));
     let observed = fill_all(labels.observed_in(), &[("topic", topic)]);
     pen.text_left((area.x, y), Font::LABEL, ink, &shorten::cut(&observed, room));

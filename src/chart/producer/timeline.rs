@@ -49,7 +49,7 @@ pub(super) fn draw(pen: &mut Pen, area: Rect, (topic, is_joined): (&str, bool), 
     let pitch = (bottom - LINE) / producers.len() as f64;
     for (position, &(index, producer)) in producers.iter().enumerate() {
         let whole = Rect::new(area.x, LINE + pitch * position as f64, area.width, pitch);
-        let count = fill(labels.partitions_many(), &number::count(producer.partitions, labels));
+        let count = number::partitions(producer.partitions, labels);
         let client =
             if have_one_count { title(&producer.client) } else { format!("{}, {count}", title(&producer.client)) };
         let result = number::percent(producer.share.unwrap_or_default(), labels);

@@ -60,7 +60,7 @@ impl Run {
         if self.is_contiguous() {
             self.label(labels.partition(), labels.partition_range())
         } else {
-            fill(labels.partitions_many(), &number::count(self.numbers.len() as u32, labels))
+            number::partitions(self.numbers.len() as u32, labels)
         }
     }
 }

@@ -35,7 +35,7 @@ use crate::{
         Report,
         records::{EventKind, NEWEST, RecordsReport, Resize},
     },
-    text::{distinct, labels::fill_all},
+    text::{distinct, labels::fill},
 };
 
 mod queues;
@@ -123,7 +123,7 @@ fn split_chart(&Look { width, height, .. }: &Look, replay: &Replay) -> (Rect, Re
 fn draw_title(pen: &mut Pen, report: &Report, records: &RecordsReport) {
     let labels = &pen.look.labels;
     let counts = records.counts.map(|count| number::count(count, labels)).join(" → ");
-    let title = |name: &str| fill_all(labels.topic_partitions(), &[("topic", name), ("n", &counts)]);
+    let title = |name: &str| [name, &fill(labels.partitions_many(), &counts)].join(", ");
     let room = Font::STRONG.columns_in(pen.look.width - Font::STRONG.words_width(&title("")));
     let name = distinct::shorten(&records.topic(&report.settings).name, [], room.max(distinct::MIN_COLUMNS));
     pen.text_left((0.0, TITLE_Y), Font::STRONG, pen.theme.ink, &title(&name));

@@ -8,7 +8,10 @@ use alloc::{borrow::ToOwned, collections::BTreeMap, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{Candidate, Found, hypothesis::Hypothesis};
-use crate::scenario::{Client, Scenario, Seen, TopicId, partitions};
+use crate::{
+    key::Format,
+    scenario::{Client, Scenario, Seen, TopicId, partitions},
+};
 
 /// Chart data that compares the partitions in which records were observed with those that one client computes for their keys.
 #[doc(alias = "comparison")]
@@ -18,6 +21,11 @@ use crate::scenario::{Client, Scenario, Seen, TopicId, partitions};
 pub struct Against {
     /// The id of the client whose partitioner is compared; see the [catalog](crate::partitioner::catalog).
     pub client: String,
+    /// The [id of the key format](crate::key::Format::id) with which it serializes keys.
+    #[cfg_attr(all(feature = "wasm", target_arch = "wasm32"), tsify(type = "string"))]
+    pub format: Format,
+    /// The partition count for which it computes.
+    pub partitions: u32,
     /// The number of records that were observed in the partition that the client computes for their key.
     pub explained: u32,
     /// The number of partitions on each side of the chart, at most 24.
@@ -115,11 +123,12 @@ fn chart(seen: &Seen, client: &str, hypothesis: Hypothesis) -> Option<Against> {
         records.into_iter().map(|((observed, computed), records)| Flow { seen: observed, computed, records }).collect();
     let highest_partition = flows.iter().map(|flow| flow.seen.max(flow.computed)).max()?;
     let explained = flows.iter().filter(|flow| flow.seen == flow.computed).map(|flow| flow.records).sum();
-    let charted_partitions = hypothesis.count.get().max(highest_partition + 1);
-    if charted_partitions > MAX_PARTITIONS {
+    let partitions = hypothesis.count.get();
+    let lanes = partitions.max(highest_partition + 1);
+    if lanes > MAX_PARTITIONS {
         return None;
     }
-    Some(Against { client: client.to_owned(), explained, lanes: charted_partitions, flows })
+    Some(Against { client: client.to_owned(), format: hypothesis.format, partitions, explained, lanes, flows })
 }
 
 /// The observed partition of each of the scenario's heaviest keys.

@@ -214,6 +214,8 @@ export function withoutImported(text: string): string;
 
 export interface Against {
     client: string;
+    format: string;
+    partitions: number;
     explained: number;
     lanes: number;
     flows: Flow[];
