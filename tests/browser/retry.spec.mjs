@@ -106,7 +106,8 @@ async function faultsOf(browser, place, markup) {
   });
   const isOfFigure = (request) => !['stylesheet', 'image'].includes(request.resourceType());
   const paths = new Set(requests.filter(isOfFigure).map((request) => new URL(request.url()).pathname));
-  for (const path of [place.path, '/co-partition-lazy.js']) paths.delete(path);
+  // The whole browser also requests the tab's icon, and not as an image.
+  for (const path of [place.path, '/co-partition-lazy.js', '/logo.svg']) paths.delete(path);
   return [...paths].flatMap((path) => {
     const text = readFileSync(SITE + path, 'latin1');
     if (!place.isFrame) return [{ name: path, path, at: text.length >> 1 }];
@@ -127,7 +128,9 @@ const whenStalled = (page, act) =>
 async function typeAndRetry(page, figure, place, host, how) {
   // Chromium does not tell a document that its own connection broke.
   const problem = place.isFrame ? 'stalls' : how;
-  const [field, notice] = [earlyField(figure), figure.getByText(NOTICES[problem]).first()];
+  const field = earlyField(figure);
+  // Other figures of the page can fail first.
+  const notice = figure.locator('co-partition').first().getByText(NOTICES[problem]);
   const withNotice = (act) => (problem === 'stalls' ? whenStalled(page, act) : act({ timeout: 15_000 }));
   await field.pressSequentially(place.typed[0]);
   await expect.poll(host.isStopped).toBe(true);
