@@ -1,5 +1,7 @@
 //! The sampled records of the topic that Producer leads with: over time if it had several producers, or else by partition.
 
+use alloc::{format, string::String};
+
 use super::{geometry::Rect, pen::Pen, scene::Font};
 use crate::{report::Report, text::shorten};
 
@@ -27,6 +29,8 @@ pub(super) fn compose(pen: &mut Pen, report: &Report) -> Option<()> {
 /// The line above a part of the chart.
 struct Heading<'a> {
     client: &'a str,
+    /// Distinguishes it from the other parts, so only the client is shortened.
+    setting: Option<String>,
     /// Follows the client if there is room.
     remark: &'a str,
     result: &'a str,
@@ -35,6 +39,11 @@ struct Heading<'a> {
 }
 
 impl Heading<'_> {
+    fn name(&self, columns: usize) -> String {
+        let setting = self.setting.as_ref().map(|setting| format!(", {setting}")).unwrap_or_default();
+        shorten::cut(self.client, columns.saturating_sub(setting.chars().count())) + &setting
+    }
+
     /// Draws it in the top line of `area`.
     fn draw(&self, pen: &mut Pen, area: Rect) {
         let (theme, y) = (pen.theme, area.y + LINE / 2.0);
@@ -47,9 +56,9 @@ impl Heading<'_> {
             None => {}
         }
         let room = icon.0 - ICON_RADIUS - TEXT_GAP - area.x;
-        let client = shorten::cut(self.client, Font::MEDIUM.columns_in(room));
-        pen.text_left((area.x, y), Font::MEDIUM, theme.ink, &client);
-        let used = Font::MEDIUM.text_width(&client) + TEXT_GAP;
+        let name = self.name(Font::MEDIUM.columns_in(room));
+        pen.text_left((area.x, y), Font::MEDIUM, theme.ink, &name);
+        let used = Font::MEDIUM.text_width(&name) + TEXT_GAP;
         if Font::LABEL.words_fit(self.remark, room - used) {
             pen.text_left((area.x + used, y), Font::LABEL, theme.ink2, self.remark);
         }

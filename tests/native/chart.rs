@@ -773,7 +773,7 @@ fn texts(chart: Chart, report: &Report, look: &Look) -> Vec<(String, [f64; 4])> 
 }
 
 #[test]
-fn producers_are_named_with_the_settings_that_differ() {
+fn producers_are_named_with_a_setting_that_differs() {
     for (settings, names) in [
         ("b=8", ["Java, 6 partitions", "Java, 8 partitions"]),
         ("b=1", ["Java, 6 partitions", "Java, 1 partition"]),
@@ -788,6 +788,13 @@ fn producers_are_named_with_the_settings_that_differ() {
             assert_eq!(drawn, names, "{settings}");
         }
     }
+}
+
+#[test]
+fn a_long_client_is_shortened_before_its_partition_count() {
+    let link = "v1:panel=producer&a.seen=BBCA+0;ANTM+1;ASII+2&b.client=confluent-kafka-python";
+    let texts = texts(Chart::Producer, &reported(link, None), &Told("").look(Chart::Producer, PHONE));
+    assert!(texts.iter().any(|(text, _)| text.starts_with("con") && text.ends_with(", 8 partitions")), "{texts:?}");
 }
 
 #[test]

@@ -45,16 +45,13 @@ pub(super) fn draw(pen: &mut Pen, area: Rect, topic: &str, found: &Found) {
     }
 }
 
-/// The client, with the settings in which the comparisons differ.
-fn producer_name(against: &Against, all: &[Against], labels: &Labels) -> String {
-    let mut parts = vec![title(&against.client)];
+/// The partition count if the comparisons differ in it, or else the key format if they do.
+fn differing_setting(against: &Against, all: &[Against], labels: &Labels) -> Option<String> {
     if all.iter().any(|other| other.partitions != against.partitions) {
-        parts.push(number::partitions(against.partitions, labels));
+        Some(number::partitions(against.partitions, labels))
+    } else {
+        all.iter().any(|other| other.format != against.format).then(|| against.format.id().into())
     }
-    if all.iter().any(|other| other.format != against.format) {
-        parts.push(against.format.id().into());
-    }
-    parts.join(", ")
 }
 
 fn draw_headings(pen: &mut Pen, area: Rect, topic: &str, against: &Against, found: &Found) {
@@ -63,8 +60,8 @@ fn draw_headings(pen: &mut Pen, area: Rect, topic: &str, against: &Against, foun
     let [n, m] = [against.explained, records].map(|count| number::count(count, labels));
     let result = fill_all(labels.n_of_m(), &[("n", &n), ("m", &m)]);
     let is_match = Some(against.explained == records);
-    let client = producer_name(against, &found.against, labels);
-    Heading { client: &client, remark: "", result: &result, is_match }.draw(pen, area);
+    let setting = differing_setting(against, &found.against, labels);
+    Heading { client: &title(&against.client), setting, remark: "", result: &result, is_match }.draw(pen, area);
     let room = Font::LABEL.columns_in(area.width - Font::LABEL.text_width(labels.computed()));
     let observed = fill_all(labels.observed_in(), &[("topic", topic)]);
     pen.text_left((area.x, y), Font::LABEL, ink, &shorten::cut(&observed, room));

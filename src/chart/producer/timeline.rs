@@ -49,12 +49,11 @@ pub(super) fn draw(pen: &mut Pen, area: Rect, (topic, is_joined): (&str, bool), 
     let pitch = (bottom - LINE) / producers.len() as f64;
     for (position, &(index, producer)) in producers.iter().enumerate() {
         let whole = Rect::new(area.x, LINE + pitch * position as f64, area.width, pitch);
-        let count = number::partitions(producer.partitions, labels);
-        let client =
-            if have_one_count { title(&producer.client) } else { format!("{}, {count}", title(&producer.client)) };
+        let setting = (!have_one_count).then(|| number::partitions(producer.partitions, labels));
+        let (client, remark) = (&title(&producer.client), &period(pen, producer));
         let result = number::percent(producer.share.unwrap_or_default(), labels);
         let is_match = is_joined.then_some(producer.as_other);
-        Heading { client: &client, remark: &period(pen, producer), result: &result, is_match }.draw(pen, whole);
+        Heading { client, setting, remark, result: &result, is_match }.draw(pen, whole);
         let strip = Rect::snapped(area.x, whole.y + LINE, area.width, pitch - LINE - STRIP_GAP);
         draw_strip(pen, strip, course, index, is_match);
         let chance = strip.bottom() - strip.height * found.by_chance / f64::from(found.records_with_key.max(1));
