@@ -40,7 +40,7 @@ struct Heading<'a> {
 
 impl Heading<'_> {
     fn name(&self, columns: usize) -> String {
-        let setting = self.setting.as_ref().map(|setting| format!(", {setting}")).unwrap_or_default();
+        let setting = self.setting.as_ref().map_or_default(|setting| format!(", {setting}"));
         shorten::cut(self.client, columns.saturating_sub(setting.chars().count())) + &setting
     }
 
