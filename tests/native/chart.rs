@@ -19,6 +19,7 @@ use serde_json::Value;
 
 mod names;
 mod numbers;
+mod producer;
 mod samples;
 mod scale;
 mod slot_rows;
@@ -770,31 +771,6 @@ fn a_pinned_redis_key_is_drawn_even_if_its_group_is_not() {
 fn texts(chart: Chart, report: &Report, look: &Look) -> Vec<(String, [f64; 4])> {
     let text = |mark| if let Drawn::Text { text, area, .. } = mark { Some((text, area)) } else { None };
     record(chart, report, look).0.into_iter().filter_map(text).collect()
-}
-
-#[test]
-fn producers_are_named_with_a_setting_that_differs() {
-    for (settings, names) in [
-        ("b=8", ["Java, 6 partitions", "Java, 8 partitions"]),
-        ("b=1", ["Java, 6 partitions", "Java, 1 partition"]),
-        ("b=6&b.format=json", ["Java, text", "Java, json"]),
-        ("b=6&b.client=sarama-hash", ["Java", "Sarama"]),
-    ] {
-        let report = reported(&format!("v1:panel=producer&a.seen=BBCA+0;ANTM+1;ASII+2&{settings}"), None);
-        for (width, names) in [(PAGE, &names[..]), (PHONE, &names[1..])] {
-            let texts = texts(Chart::Producer, &report, &Told("").look(Chart::Producer, width));
-            let is_name = |text: &&str| text.starts_with("Java") || text.starts_with("Sarama");
-            let drawn: Vec<_> = texts.iter().map(|(text, _)| text.as_str()).filter(is_name).collect();
-            assert_eq!(drawn, names, "{settings}");
-        }
-    }
-}
-
-#[test]
-fn a_long_client_is_shortened_before_its_partition_count() {
-    let link = "v1:panel=producer&a.seen=BBCA+0;ANTM+1;ASII+2&b.client=confluent-kafka-python";
-    let texts = texts(Chart::Producer, &reported(link, None), &Told("").look(Chart::Producer, PHONE));
-    assert!(texts.iter().any(|(text, _)| text.starts_with("con") && text.ends_with(", 8 partitions")), "{texts:?}");
 }
 
 #[test]
